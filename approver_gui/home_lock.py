@@ -14,7 +14,7 @@ from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 
-from approver_gui import files
+from approver_gui import filesystem
 from approver_gui.errors import JournalError, RefusedError
 from approver_gui.text import say
 
@@ -86,14 +86,14 @@ def mark_if_used(state: Path, *, create: bool = False) -> None:
     if _descriptors.get(state, 0) is None:
         with suppress(OSError):  # A home that cannot be locked cannot be restored either.
             if create:
-                files.make_private_folder(state)
+                filesystem.make_private_folder(state)
             _mark(state)
 
 
 def _mark(state: Path) -> int:
-    flags = os.O_RDWR | os.O_CREAT | files.NO_LINK | files.BINARY
-    opened = os.open(state / _NAME, flags, files.PRIVATE)
-    _descriptors[state], deadline = opened, time.monotonic() + files.LOCK_PATIENCE_S
+    flags = os.O_RDWR | os.O_CREAT | filesystem.NO_LINK | filesystem.BINARY
+    opened = os.open(state / _NAME, flags, filesystem.PRIVATE)
+    _descriptors[state], deadline = opened, time.monotonic() + filesystem.LOCK_PATIENCE_S
     while not _try_to_take(opened, _OWN_BYTE, 1):
         if time.monotonic() >= deadline:
             raise JournalError(
@@ -110,7 +110,7 @@ def _mark(state: Path) -> int:
 @contextmanager
 def only_user_of_home(state: Path) -> Iterator[None]:
     """Lock out other processes. Raises RefusedError if one uses the home, or OSError."""
-    files.make_private_folder(state)
+    filesystem.make_private_folder(state)
     with using_home(state), ExitStack() as locks:
         descriptor = _descriptors[state] or _mark(state)
         for start, end in ((0, _OWN_BYTE), (_OWN_BYTE + 1, _BYTES)):

@@ -10,10 +10,10 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from approver_gui.errors import FileAccessError
-from approver_gui.flows.cluster.roster_keeper import keys_at
-from approver_gui.flows.files import read_file
+from approver_gui.flows.cluster.roster_file import keys_at
 from approver_gui.flows.receipts import receipt as receipts
 from approver_gui.flows.receipts import receipt_file
+from approver_gui.flows.user_files import read_file
 from approver_gui.keys import roster as rosters
 from approver_gui.keys.pem import parse_public_pem
 from approver_gui.keys.roster import Roster
@@ -119,7 +119,7 @@ def verify_receipt(
     )
     return ReceiptVerification(
         checked.verdict,
-        str(checked.words()),
+        str(checked.message()),
         checked.findings,
         checked.sheet_approvers,
         receipt.sheet.sheet,

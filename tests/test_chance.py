@@ -34,10 +34,10 @@ def drawn():
     examples = []
 
     @given(st.text(), st.integers())
-    def look(text, number):
+    def record(text, number):
         examples.append((text, number))
 
-    look()
+    record()
     return examples
 
 

@@ -10,7 +10,7 @@ import pytest
 from approver_gui.airgap import Airgap
 from approver_gui.flows.approving.flow import ApproverFlow
 from approver_gui.journal import JournalEvent
-from tests.flows.harness import Harness
+from tests.flows.harness import ApproverHarness
 
 ROOT = Path(__file__).parents[1]
 CHILD = """
@@ -80,7 +80,7 @@ def test_only_unix_sockets_can_be_opened_after_network_is_disabled():
     ],
 )
 def test_journal_records_network_state_with_signature(tmp_path, airgap, noted):
-    approver = Harness(tmp_path)
+    approver = ApproverHarness(tmp_path)
     approver.flow = ApproverFlow(
         approver.store, approver.journal, approver.clock, lambda: airgap.journal_facts
     )

@@ -116,7 +116,7 @@ def fail(
 
 def complete(terminal: Terminal, argv: Sequence[str], code: int) -> None:
     """Print a JSON object for a failed command, unless it has already printed one."""
-    printed = terminal.said
+    printed = terminal.output_state
     if printed.has_answered:
         return
     title, hint = _ENDS.get(code, ("The command failed", ""))

@@ -72,8 +72,8 @@ _ARCH_PACKAGES = {
 ALL_LIBRARIES = {**QT_LIBRARIES, **X11_LIBRARIES, **WAYLAND_LIBRARIES}
 
 
-def named_missing(loader_words: str) -> str:
-    match = _NOT_FOUND.search(loader_words)
+def named_missing(loader_message: str) -> str:
+    match = _NOT_FOUND.search(loader_message)
     return match[1] if match else ""
 
 

@@ -32,7 +32,7 @@ from approver_gui.cluster.chains import (
 )
 from approver_gui.cluster.x509 import CertificateRequest, Signed, name_text
 from approver_gui.errors import ApproverError, CertificateError, KeyStoreError, RefusedError
-from approver_gui.files import read_limited, sync_folder, write_atomically
+from approver_gui.filesystem import read_limited, sync_folder, write_atomically
 from approver_gui.keys.cards.smart_cards import SmartCardKey
 from approver_gui.keys.certifying import for_authority, for_request, request_for, self_signed
 from approver_gui.keys.pem import parse_pem
@@ -135,7 +135,7 @@ class AuthorityInventory:
 
     ca_infos: tuple[CaInfo, ...]
     unfinished: tuple[KeyInfo, ...]  # keys without a certificate, to be completed or deleted
-    troubles: tuple[UnusableKeyFile, ...]
+    unusable_files: tuple[UnusableKeyFile, ...]
     waiting: tuple[str, ...] = ()  # unfinished CAs waiting for a parent CA's certificate
 
 
@@ -163,11 +163,11 @@ class CertificateShelf:
         if self.read(name) is not None:
             raise _taken(name)
 
-    def put_in(self, name: str, pem: bytes) -> None:
+    def add(self, name: str, pem: bytes) -> None:
         with self._place(name) as path:
             write_atomically(path, pem, replace=False)
 
-    def take_out(self, name: str) -> None:
+    def remove(self, name: str) -> None:
         with self._place(name) as path:
             path.unlink(missing_ok=True)
             sync_folder(self._folder)
@@ -238,12 +238,12 @@ class AuthorityRequests:
                 say("Import the certificate when you receive it, or delete the CA."),
             )
 
-    def take_out(self, name: str) -> None:
-        self._shelf.take_out(name)
+    def remove(self, name: str) -> None:
+        self._shelf.remove(name)
 
     def _asked(self, key: UnlockedKey, subject: Subject) -> bytes:
         pem = request_for(key, subject.attributes())
-        self._shelf.put_in(key.key_info.name, pem)
+        self._shelf.add(key.key_info.name, pem)
         return pem
 
 
@@ -336,7 +336,7 @@ class AuthoritySigner:
         self._earliest = earliest
 
     def sign_csr(
-        self, card: CaInfo, passphrase: Secret, csr_pem: bytes, years: int | None = None
+        self, ca_info: CaInfo, passphrase: Secret, csr_pem: bytes, years: int | None = None
     ) -> bytes:
         """Sign a CSR and return the certificate as PEM.
 
@@ -344,12 +344,12 @@ class AuthoritySigner:
         The certificate expires with the CA, or after ``years`` if that is earlier.
         """
         request = self._parse_checked(csr_pem)
-        pem = self._signed(card, passphrase, request, years, for_request)
-        _require_no_stop(self._judge(csr_pem, pem, card.certificate, self._clock()))
+        pem = self._signed(ca_info, passphrase, request, years, for_request)
+        _require_no_stop(self._judge(csr_pem, pem, ca_info.certificate, self._clock()))
         return pem
 
     def certify(
-        self, card: CaInfo, passphrase: Secret, csr_pem: bytes, years: int | None = None
+        self, ca_info: CaInfo, passphrase: Secret, csr_pem: bytes, years: int | None = None
     ) -> bytes:
         """Sign a subordinate CA's CSR and return its certificate and chain as PEM.
 
@@ -357,7 +357,7 @@ class AuthoritySigner:
         """
         request = self._parse_checked(csr_pem)
         require_ca_request(request)
-        chain = reading.read_chain(card.certificate, card.name)
+        chain = reading.read_chain(ca_info.certificate, ca_info.name)
         if fault := issuing.subordinate_ca_fault(chain):
             raise issuing.not_signed(
                 fault, say("Sign it with a CA that is higher in the chain.")
@@ -371,8 +371,8 @@ class AuthoritySigner:
                 message.format(subject=name_text(request.subject)),
                 say("Create the subordinate CA again with a different name."),
             )
-        pem = self._signed(card, passphrase, request, years, for_authority)
-        full_chain = pem + card.certificate
+        pem = self._signed(ca_info, passphrase, request, years, for_authority)
+        full_chain = pem + ca_info.certificate
         _require_no_stop(issuing.check_chain(reading.read_chain(full_chain, "PEM")))
         _require_no_stop(issuing.check_size(full_chain, len(chain) + 1))
         return full_chain
@@ -453,7 +453,7 @@ class CaStore:
         keys = self.keys.inventory()
         ca_infos = list[CaInfo]()
         unfinished = list[KeyInfo]()
-        troubles = list(keys.troubles)
+        unusable_files = list(keys.unusable_files)
         for key in keys.key_infos:
             try:
                 pem = self._shelf.read(key.name)
@@ -462,9 +462,13 @@ class CaStore:
                 else:
                     ca_infos.append(self._ca_info(key, pem))
             except ApproverError as error:
-                troubles.append(UnusableKeyFile(key.name + CERTIFICATE_SUFFIX, error.detail))
+                unusable_files.append(
+                    UnusableKeyFile(key.name + CERTIFICATE_SUFFIX, error.detail)
+                )
         waiting = tuple(key.name for key in unfinished if self.requests.find(key.name))
-        return AuthorityInventory(tuple(ca_infos), tuple(unfinished), tuple(troubles), waiting)
+        return AuthorityInventory(
+            tuple(ca_infos), tuple(unfinished), tuple(unusable_files), waiting
+        )
 
     def ca_infos(self) -> tuple[CaInfo, ...]:
         return self.inventory().ca_infos
@@ -519,31 +523,31 @@ class CaStore:
             return self._self_sign(key, subject, life)
 
     def use_card(
-        self, kept: SmartCardKey, pin: Secret, subject: Subject, years: int = YEARS
+        self, card_key: SmartCardKey, pin: Secret, subject: Subject, years: int = YEARS
     ) -> CaInfo:
         """Create a CA whose key remains on a smart card."""
-        with self._adding_card_key(kept):
-            return self.complete(kept.name, pin, subject, years)
+        with self._adding_card_key(card_key):
+            return self.complete(card_key.name, pin, subject, years)
 
-    def use_card_below(self, kept: SmartCardKey, pin: Secret, subject: Subject) -> bytes:
+    def use_card_below(self, card_key: SmartCardKey, pin: Secret, subject: Subject) -> bytes:
         """Return a PEM CSR for a smart card's key, to be signed by a parent CA."""
-        with self._adding_card_key(kept):
-            return self.requests.ask(kept.name, pin, subject)
+        with self._adding_card_key(card_key):
+            return self.requests.ask(card_key.name, pin, subject)
 
     @contextmanager
-    def _adding_card_key(self, kept: SmartCardKey) -> Iterator[None]:
+    def _adding_card_key(self, card_key: SmartCardKey) -> Iterator[None]:
         """Add a smart card's key to the store for use in a ``with`` block.
 
         The key is removed again if the block raises ApproverError.
         """
-        self._shelf.require_free(kept.name)
-        if any(key.name == kept.name for key in self.keys.key_infos()):
-            raise name_taken_error(kept.name)
-        self.keys.on_cards.put_in(kept)
+        self._shelf.require_free(card_key.name)
+        if any(key.name == card_key.name for key in self.keys.key_infos()):
+            raise name_taken_error(card_key.name)
+        self.keys.on_cards.add(card_key)
         try:
             yield
         except ApproverError:
-            self.keys.on_cards.take_out(kept.name)
+            self.keys.on_cards.remove(card_key.name)
             raise
 
     def import_pair(
@@ -573,8 +577,8 @@ class CaStore:
     def attach(self, name: str, certificate_pem: bytes) -> CaInfo:
         """Store the certificate for a matching key that does not have one yet."""
         pem = chain_for_key(certificate_pem, self.keys.key_info(name).public.spki)
-        self._shelf.put_in(name, pem)
-        self.requests.take_out(name)
+        self._shelf.add(name, pem)
+        self.requests.remove(name)
         return self.ca_info(name)
 
     def sign_csr(
@@ -588,9 +592,9 @@ class CaStore:
         return self._signer.certify(self.ca_info(name), passphrase, csr_pem, years)
 
     def judge_origin(
-        self, csr_pem: bytes, papers: ClusterCertificates, trust: TrustedRoots
+        self, csr_pem: bytes, certificates: ClusterCertificates, trust: TrustedRoots
     ) -> tuple[Finding, ...]:
-        return check_csr_origin(csr_pem, papers, trust, self._clock())
+        return check_csr_origin(csr_pem, certificates, trust, self._clock())
 
     def restore(
         self,
@@ -611,14 +615,14 @@ class CaStore:
     def delete(self, name: str) -> Sentence | None:
         """Delete a CA permanently, certificate first. See ``KeyStore.delete``."""
         self.keys.key_info(name)
-        self._shelf.take_out(name)
-        self.requests.take_out(name)
+        self._shelf.remove(name)
+        self.requests.remove(name)
         return self.keys.delete(name)
 
     def _self_sign(self, key: UnlockedKey, subject: Subject, life: timedelta) -> CaInfo:
         begin = truncate_to_seconds(self._clock()) - CLOCKS_DIFFER
         pem = self_signed(key, subject.attributes(), begin, begin + life)
-        self._shelf.put_in(key.key_info.name, pem)
+        self._shelf.add(key.key_info.name, pem)
         return self.ca_info(key.key_info.name)
 
     def _ca_info(self, key: KeyInfo, pem: bytes) -> CaInfo:

@@ -116,13 +116,15 @@ def partition(one: Signed) -> str | None:
     return match["number"] if match else None
 
 
-def sort(papers: ClusterCertificates) -> tuple[CertificateSet, tuple[Finding, ...]]:
+def sort(
+    cluster_certificates: ClusterCertificates,
+) -> tuple[CertificateSet, tuple[Finding, ...]]:
     """Return the usable certificates, and findings about the others.
 
     A certificate is unusable if it is missing or does not fit its expected role.
     """
     names: list[tuple[Place, str]] = [*FILE_NAMES.items(), *ROOT_FILE_NAMES.items()]
-    texts = [(place, papers.part(place), name) for place, name in names]
+    texts = [(place, cluster_certificates.part(place), name) for place, name in names]
     read = {place: reading.read(pem, name) for place, pem, name in texts if pem is not None}
     certificates = {
         place: parsed for place, parsed in read.items() if isinstance(parsed, Certificate)
@@ -143,9 +145,11 @@ def sort(papers: ClusterCertificates) -> tuple[CertificateSet, tuple[Finding, ..
             place: cert for place, cert in certificates.items() if place not in rejected
         }
     misplaced = [stop("C2", reason, paper=NAMES[place]) for place, reason in wrong.items()]
-    intermediates = {root: _intermediates(papers, certificates, root) for root in RootOwner}
+    intermediates = {
+        root: _intermediates(cluster_certificates, certificates, root) for root in RootOwner
+    }
     findings = (
-        *_missing(read, papers.near),
+        *_missing(read, cluster_certificates.near),
         *findings_or_passed(
             "C2", say("Each file contains the expected kind of certificate."), misplaced
         ),
@@ -376,17 +380,19 @@ type _Link = tuple[Sentence, Certificate, Certificate]
 """A certificate's display name, the certificate and its issuer."""
 
 
-def chain(papers: CertificateSet, trust: TrustedRoots, root: RootOwner) -> Iterator[Finding]:
+def chain(
+    certificates: CertificateSet, trust: TrustedRoots, root: RootOwner
+) -> Iterator[Finding]:
     signed: list[_Link] = []
-    if top := papers.certificates.get(root):
+    if top := certificates.certificates.get(root):
         yield check_root(root, top, trust)
         signed.append((NAMES[root], top, top))
-    intermediates = papers.named_intermediates(root)
+    intermediates = certificates.named_intermediates(root)
     lowest = (HARDWARE[root], CertificateRole.HSM)
     order = [
         (NAMES[root], top),
         *reversed(intermediates),
-        *((NAMES[role], papers.certificates.get(role)) for role in lowest),
+        *((NAMES[role], certificates.certificates.get(role)) for role in lowest),
     ]
     for (_, above), (name, below) in pairwise(order):
         if above and below and below.issuer == above.subject:
@@ -501,10 +507,10 @@ def _signatures(root: RootOwner, signed: list[_Link], expected: int) -> Iterator
 
 
 def check_certificates(
-    papers: ClusterCertificates, trust: TrustedRoots, now: datetime
+    certificates: ClusterCertificates, trust: TrustedRoots, now: datetime
 ) -> tuple[Finding, ...]:
     """Run checks C1 to C16 on a cluster's certificates and return the findings."""
-    read, placed = sort(papers)
+    read, placed = sort(certificates)
     named = [(NAMES[place], cert) for place, cert in read.certificates.items()]
     named += (pair for root in RootOwner for pair in read.named_intermediates(root))
     signed: list[tuple[Sentence, Signed]] = [*named]
@@ -542,13 +548,13 @@ def check_signed_certificate(
 
 
 def check_cluster_certificate(
-    papers: ClusterCertificates, issuer: bytes, now: datetime
+    certificates: ClusterCertificates, issuer: bytes, now: datetime
 ) -> tuple[Finding, ...]:
     """Check that the cluster's certificate was issued by the owner's CA."""
-    if papers.cluster is None:
+    if certificates.cluster is None:
         return ()
-    if papers.csr is not None:
-        findings = check_signed_certificate(papers.csr, papers.cluster, issuer, now)
+    if certificates.csr is not None:
+        findings = check_signed_certificate(certificates.csr, certificates.cluster, issuer, now)
         # C28 warns that AWS may reject it, but AWS accepted it
         is_settled = {"C28": Verdict.DOUBT}
         return tuple(
@@ -558,12 +564,12 @@ def check_cluster_certificate(
         )
     # AWS does not return the CSR after initialisation, but the HSM's certificate has the same
     # key.
-    cert = reading.read_certificate(papers.cluster, "ClusterCertificate.crt")
+    cert = reading.read_certificate(certificates.cluster, "ClusterCertificate.crt")
     chain = reading.read_chain(issuer, "customerCA.crt")
     findings = tuple(issuing.check_issuer(cert, chain, now))
-    if papers.hsm is None:
+    if certificates.hsm is None:
         return findings
-    hsm = reading.read_certificate(papers.hsm, "HsmCertificate.crt")
+    hsm = reading.read_certificate(certificates.hsm, "HsmCertificate.crt")
     return (_same_key("C21", issuing.SIGNED, cert, hsm), *findings)
 
 
@@ -674,14 +680,14 @@ _DIGITS_A_BYTE = 2
 
 
 def check_csr_origin(
-    csr: bytes, papers: ClusterCertificates, trust: TrustedRoots, now: datetime
+    csr: bytes, certificates: ClusterCertificates, trust: TrustedRoots, now: datetime
 ) -> tuple[Finding, ...]:
-    """Check the certificates, using ``csr`` instead of the CSR in ``papers``.
+    """Check the certificates, using ``csr`` instead of the CSR in ``certificates``.
 
     The cluster certificate is ignored, because anyone can create one and its presence would
     make the checks tolerate missing certificates.
     """
-    return check_certificates(replace(papers, csr=csr, cluster=None), trust, now)
+    return check_certificates(replace(certificates, csr=csr, cluster=None), trust, now)
 
 
 def contradictions(findings: Iterable[Finding]) -> tuple[Finding, ...]:

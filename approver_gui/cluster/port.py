@@ -156,7 +156,7 @@ class ControlPlane(Protocol):
 
     def describe(self, cluster_id: str) -> ClusterDescription: ...
 
-    def create(self, wish: NewCluster) -> ClusterDescription:
+    def create(self, new_cluster: NewCluster) -> ClusterDescription:
         """Create a cluster without any HSMs."""
 
     def create_hsm(self, cluster_id: str, zone: str) -> HsmDescription:

@@ -21,7 +21,7 @@ from approver_gui.payloads.preview import (
     TransactionFacts,
     Value,
     about_rows,
-    standing_for,
+    summary_of,
 )
 from approver_gui.signing.checks import Finding, Verdict, stop, worst_verdict
 from approver_gui.text import Sentence, grouped, say
@@ -148,8 +148,8 @@ class ReviewBuilder:
         )
         for use in addresses:
             if (other := seen.setdefault(use.ends, use.address)) != use.address:
-                words = message.format(address=use.address, other=other)
-                yield stop("X13", about_rows(words, say("Look-alike address"), use.payments))
+                sentence = message.format(address=use.address, other=other)
+                yield stop("X13", about_rows(sentence, say("Look-alike address"), use.payments))
 
     def _totals(self) -> dict[Asset, int]:
         totals: dict[Asset, int] = {}
@@ -214,6 +214,6 @@ def _capped(findings: Sequence[Finding]) -> tuple[Finding, ...]:
     for group in kinds.values():
         shown += group[:MOST_NAMED]
         if hidden := [finding.words for finding in group[MOST_NAMED:]]:
-            words = standing_for(more.format(count=len(hidden)), hidden)
-            shown.append(replace(group[0], words=words))
+            message = summary_of(more.format(count=len(hidden)), hidden)
+            shown.append(replace(group[0], words=message))
     return tuple(shown)

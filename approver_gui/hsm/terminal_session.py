@@ -32,9 +32,9 @@ from approver_gui.hsm.connection_errors import (
 from approver_gui.hsm.screen import (
     Answered,
     Asked,
-    Heard,
     Prompt,
     Screen,
+    ScreenEvent,
     ends_in_prompt,
     without_prompt,
 )
@@ -104,8 +104,8 @@ class TerminalSession:
         self._tail = ""
 
     def wait_for_prompt(self, until_s: float) -> None:
-        while (heard := self._screen.heard) != Prompt():
-            if isinstance(heard, Answered) and heard.error_code:
+        while (event := self._screen.event) != Prompt():
+            if isinstance(event, Answered) and event.error_code:
                 raise BrokenSessionError(say("cloudhsm-cli reported an error at start-up."))
             self._feed(self._terminal.read(until_s))
 
@@ -206,7 +206,7 @@ class TerminalSession:
         """
         until_s = time.monotonic() + self._limits.prompt_s
         try:
-            while isinstance(self._screen.heard, Answered) and not self._screen.heard.at_prompt:
+            while isinstance(self._screen.event, Answered) and not self._screen.event.at_prompt:
                 self._feed(self._terminal.read(until_s))
         except WaitCancelledError:
             # this command has its response, but the session cannot continue
@@ -240,27 +240,27 @@ class TerminalSession:
 
     def _is_asked(self, asked: Asked) -> bool:
         """Return whether a question is still open, with at most a line ending after it."""
-        heard = self._screen.heard
-        return isinstance(heard, Asked) and heard == replace(asked, ends_line=heard.ends_line)
+        event = self._screen.event
+        return isinstance(event, Asked) and event == replace(asked, ends_line=event.ends_line)
 
     def _is_silent(self) -> bool:
         return not self._terminal.has_more(self._limits.quiet_s)
 
     # --- Reading and typing ---
 
-    def _read_event(self, until_s: float) -> Heard:
+    def _read_event(self, until_s: float) -> ScreenEvent:
         """Read output until there is a response, a prompt or a question, and return it.
 
         A prompt or a question counts only when the output pauses after it.
         """
         while True:
-            heard = self._screen.heard
-            if isinstance(heard, Answered):
+            event = self._screen.event
+            if isinstance(event, Answered):
                 break
             if (
-                heard
+                event
                 and not self._has_more_output()
-                and (not _needs_silence(heard) or self._is_silent())
+                and (not _needs_silence(event) or self._is_silent())
             ):
                 break
             if self._screen.may_be_cut_off and self._is_silent():
@@ -269,8 +269,8 @@ class TerminalSession:
                 )
                 raise _unexpected_output(message)
             self._feed(self._terminal.read(until_s))
-        self._transcript.understood(_describe_event(heard))
-        return heard
+        self._transcript.understood(_describe_event(event))
+        return event
 
     def _note(self, untrusted: bytes) -> None:
         self._transcript.came(untrusted)
@@ -298,14 +298,14 @@ class TerminalSession:
 
     def _drain_output(self) -> None:
         """Add the rest of an unparsable response to the transcript, if it arrives soon."""
-        heard = 0
+        byte_count = 0
         with suppress(BrokenSessionError, WaitCancelledError):
-            while heard < _MAX_REST_BYTES and not ends_in_prompt(render_plain(self._tail)):
+            while byte_count < _MAX_REST_BYTES and not ends_in_prompt(render_plain(self._tail)):
                 if not self._terminal.has_more(self._limits.quiet_s):
                     return
                 data = self._terminal.read(time.monotonic())
                 self._note(data)
-                heard += len(data)
+                byte_count += len(data)
 
     def _type(self, line: str, until_s: float) -> None:
         self._typed = line
@@ -326,20 +326,20 @@ def require_typable(secret: Secret) -> None:
         raise ValueError("the password contains a control character")
 
 
-def _needs_silence(heard: Heard) -> bool:
+def _needs_silence(event: ScreenEvent) -> bool:
     """Return whether a prompt or question counts only if no more output follows it.
 
     Waiting for a pause in the output is necessary because prompts can be redrawn.
     """
-    return isinstance(heard, Prompt) or (isinstance(heard, Asked) and heard.is_followed)
+    return isinstance(event, Prompt) or (isinstance(event, Asked) and event.is_followed)
 
 
 def _unexpected_output(why: Sentence) -> BrokenSessionError:
     return BrokenSessionError(why, is_puzzling=True)
 
 
-def _describe_event(heard: Heard) -> str:
-    match heard:
+def _describe_event(event: ScreenEvent) -> str:
+    match event:
         case Prompt():
             return "cloudhsm-cli is at its prompt"
         case Asked(question):

@@ -80,14 +80,14 @@ class Transcript:
             text = re.sub(rf"(?i)(?<!\w){re.escape(name)}(?!\w)", MASK, text)
         return text
 
-    def understood(self, words: str) -> None:
+    def understood(self, text: str) -> None:
         if self._hidden_bytes is not None:
             self._end_hiding()
-            self._add("understood", words.encode("utf-8", "replace"))
+            self._add("understood", text.encode("utf-8", "replace"))
 
-    def note(self, words: str) -> None:
+    def note(self, text: str) -> None:
         self._end_hiding()
-        self._add("note", words.encode("utf-8", "replace"))
+        self._add("note", text.encode("utf-8", "replace"))
 
     def seal(self) -> None:
         """Permanently mask the secrets in the transcript, then wipe them from memory.
@@ -95,8 +95,8 @@ class Transcript:
         Call this when the session ends.
         """
         self._end_hiding()
-        kept = [_Part("sealed", self._shown(part).encode()) for part in self._parts]
-        self._parts = deque(kept)
+        sealed_parts = [_Part("sealed", self._shown(part).encode()) for part in self._parts]
+        self._parts = deque(sealed_parts)
         for secret in self._secrets:
             secret.wipe()
         self._secrets.clear()

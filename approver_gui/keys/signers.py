@@ -11,7 +11,7 @@ from approver_gui.signing import rsa_key
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.operation_file import encoding, read_envelope
 from approver_gui.tokens.rejection import SIGNER_HINT, RejectionFile, dump, parse_rejection
-from approver_gui.tokens.sheet import SheetSignature, SignedOperationRequest
+from approver_gui.tokens.sheet import SheetFile, SheetSignature
 
 # --- Sheets ---
 
@@ -53,7 +53,7 @@ def signature_over(key: SheetSigner, encoded: bytes) -> SheetSignature:
     return SheetSignature(key.public.ssh_fingerprint(), signature)
 
 
-def votes(file: SignedOperationRequest, members: Iterable[RosterUser]) -> OperationApprovals:
+def votes(file: SheetFile, members: Iterable[RosterUser]) -> OperationApprovals:
     """Return the users whose keys signed a sheet. Users without a key are ignored."""
     keys: dict[rsa_key.PublicKey, RosterUser] = {}
     for user in members:
@@ -103,7 +103,7 @@ def unverified_cause(users: Iterable[RosterUser]) -> Sentence:
     return say("This computer has no roster with the approvers' keys.")
 
 
-def unverified_words(file: RejectionFile, cause: Sentence) -> Sentence:
+def unverified_message(file: RejectionFile, cause: Sentence) -> Sentence:
     message = say(
         "A rejection in the name of {name} cannot be verified. {cause} Its reason: {reason}"
     )

@@ -17,7 +17,7 @@ from approver_gui.text import (
 )
 
 CONTENT_NOT_SHOWN = say("Content not shown")
-COVERAGE_WORDS = {
+COVERAGE_LABELS = {
     Coverage.COMPLETE: say("Complete: every field of the file is in the preview."),
     Coverage.PARTIAL: say("Partial: the file has content that is not in the preview."),
     Coverage.NONE: say("The content is not shown."),

@@ -41,7 +41,7 @@ MAX_CPU_S, PIXELS_PER_EXTRA_S = 4, 10_000_000  # the time limit for each image
 _KINDS = (b"png", b"jpeg", b"bmp", b"webp")
 _SMALLER = 4  # the camera preview has a quarter of the frame's width and height
 _BINARIZERS = (zxingcpp.Binarizer.LocalAverage, zxingcpp.Binarizer.GlobalHistogram)
-type Tell = Callable[[bytes, bytes], None]
+type Send = Callable[[bytes, bytes], None]
 
 
 def texts(image: object, binarizer: zxingcpp.Binarizer) -> Iterable[str]:
@@ -55,7 +55,7 @@ def texts(image: object, binarizer: zxingcpp.Binarizer) -> Iterable[str]:
     ]
 
 
-def read_picture(untrusted: bytes, tell: Tell) -> ImageResult:
+def read_picture(untrusted: bytes, send: Send) -> ImageResult:
     """Send the text of each QR code in an image."""
     _limit_cpu_time(MAX_CPU_S)
     QImageReader.setAllocationLimit(MAX_DECODED_MIB)
@@ -78,7 +78,7 @@ def read_picture(untrusted: bytes, tell: Tell) -> ImageResult:
         return ImageResult.DAMAGED
     attempts = (texts(grey, method) for grey in _opaque_greys(image) for method in _BINARIZERS)
     for text in next(filter(None, attempts), ()):
-        tell(TEXT, text.encode())
+        send(TEXT, text.encode())
     return ImageResult.READ
 
 
@@ -109,17 +109,17 @@ def _limit_cpu_time(seconds: float) -> None:
         signal.setitimer(signal.ITIMER_PROF, seconds)
 
 
-def watch(coming: Iterable[camera.CameraPicture], tell: Tell) -> int:
+def watch(coming: Iterable[camera.CameraPicture], send: Send) -> int:
     """Send a preview and the QR code texts of each camera frame until killed."""
     binarizers = cycle(_BINARIZERS)  # each method finds QR codes that the other may miss
     for frame in coming:
         width, grey = frame.width, frame.grey
         image = memoryview(grey).cast("B", (frame.height, width))
         for text in texts(image, next(binarizers)):
-            tell(TEXT, text.encode())
+            send(TEXT, text.encode())
         rows = range(0, frame.height, _SMALLER)
         small = b"".join(grey[at * width : (at + 1) * width : _SMALLER] for at in rows)
-        tell(SEEN, len(rows).to_bytes(2, "big") + small)
+        send(SEEN, len(rows).to_bytes(2, "big") + small)
     return 0
 
 

@@ -8,9 +8,9 @@ from approver_gui.tokens import LOCAL_ID_PREFIX
 _LOCAL_ID = re.compile(LOCAL_ID_PREFIX + "[0-9a-f]{12}")
 
 
-def real_id(ident: str) -> str:
+def real_id(cluster_id: str) -> str:
     """Return a cluster ID, or "" for one that a computer made up because it knew none."""
-    return "" if _LOCAL_ID.fullmatch(ident) else ident.lower()
+    return "" if _LOCAL_ID.fullmatch(cluster_id) else cluster_id.lower()
 
 
 def are_different_ids(first: str, second: str) -> bool:

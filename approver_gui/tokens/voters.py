@@ -120,7 +120,7 @@ class SigningMistake:
     """The likely reason why a signature does not verify."""
 
     kind: MistakeKind
-    words: Sentence  # the cause and the fix, in one or two sentences
+    message: Sentence  # the cause and the fix, in one or two sentences
     signed_digest: bytes | None = None  # set if a different digest was signed
 
 

@@ -68,7 +68,7 @@ def approve_batch(home: Path) -> list[float]:
 
     def finish_step() -> None:
         driver.wait(lambda: not rehearsal.controller.context.worker.is_busy, "the step")
-        driver.look()
+        driver.wait_for_painting()
         ticks.append(time.thread_time())
         pauses_ms.append(1000 * max(after - before for before, after in pairwise(ticks)))
         del ticks[:-1]

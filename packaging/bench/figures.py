@@ -23,9 +23,9 @@ def child(name: str, home: Path) -> tuple[float, list[float]]:
     Returns the elapsed time in seconds and the measurements that the child printed.
     """
     # Cache bytecode, so that runs after the first start as fast as an installed program does.
-    kept = {k: v for k, v in os.environ.items() if k != "PYTHONDONTWRITEBYTECODE"}
+    inherited = {k: v for k, v in os.environ.items() if k != "PYTHONDONTWRITEBYTECODE"}
     compiled = str(home.parent / "compiled")
-    environment = {**kept, "QT_QPA_PLATFORM": "offscreen", "PYTHONPYCACHEPREFIX": compiled}
+    environment = {**inherited, "QT_QPA_PLATFORM": "offscreen", "PYTHONPYCACHEPREFIX": compiled}
     begun = time.perf_counter()
     done = subprocess.run(
         [sys.executable, str(CHILDREN), name, str(home)],

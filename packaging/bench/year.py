@@ -52,7 +52,7 @@ _PASSPHRASE = "bench: four unrelated words"  # noqa: S105  # protects a temporar
 class ReportedWarning(NamedTuple):
     """A warning or stop from ``inspect --json``, with the numbers of the flagged payments."""
 
-    words: str
+    message: str
     payments: Sequence[int]
     is_about_repeat: bool = False  # the one question about a file that repeats an earlier one
 
@@ -83,7 +83,7 @@ class FraudResult:
         fraud = self.fraud
         if fraud.kind is FraudKind.ENCODED:  # the rows belong to a value, not to the file
             name = fraud.run.rows[fraud.number - 1].name
-            return any(name in warning.words for warning in self.warnings)
+            return any(name in warning.message for warning in self.warnings)
         if fraud.kind is FraudKind.PAYROLL_REPEATED:
             return any(warning.is_about_repeat for warning in self.warnings)
         return any(fraud.number in warning.payments for warning in self.warnings)
@@ -194,9 +194,11 @@ class _SimulatedApprover:
         out = io.StringIO()
         err = io.StringIO()
         terminal = Terminal(out, err, lambda _question: "", lambda _question: _PASSPHRASE)
-        ports = Dependencies(terminal, {}, lambda: self._now, no_keyring, _CHEAP_KEY, self._now)
+        dependencies = Dependencies(
+            terminal, {}, lambda: self._now, no_keyring, _CHEAP_KEY, self._now
+        )
         argv = ["--home", str(self._folder / "home"), *map(str, arguments)]
-        if code := main(argv, ports):
+        if code := main(argv, dependencies):
             output = out.getvalue() + err.getvalue()
             raise RuntimeError(f"{' '.join(argv)} exited with {code}:\n{output}")
         return out.getvalue()

@@ -16,8 +16,8 @@ from tooling.machine import (
     apt_mirrors,
     is_root_with_apt,
     packages_of_missing_programs,
+    print_line,
     require,
-    tell,
 )
 from tooling.processes import ROOT
 
@@ -59,12 +59,12 @@ def check(dist: Path) -> int:
     )
     failed = [name for release, name in RELEASES.items() if not _passes(release, name, dist)]
     if failed:
-        tell(f"the package fails on {' and '.join(failed)}")
+        print_line(f"the package fails on {' and '.join(failed)}")
     return 1 if failed else 0
 
 
 def _passes(release: str, name: str, dist: Path) -> bool:
-    tell(f"creating a fresh {name} system")
+    print_line(f"creating a fresh {name} system")
     # Use a folder outside the checkout, because debootstrap rejects paths that contain spaces.
     with TemporaryDirectory(prefix="approver-", dir="/var/tmp") as scratch:
         system = Path(scratch, release)
@@ -75,7 +75,7 @@ def _passes(release: str, name: str, dist: Path) -> bool:
             # An unprivileged user runs these.
             Path(shutil.copy(ROOT / "packaging" / script, system / "opt")).chmod(0o644)
         _fetch(system)
-        tell(f"testing the package on {name} without a network")
+        print_line(f"testing the package on {name} without a network")
         isolated = ("unshare", "--net", "--mount", "--pid", "--fork", "--kill-child")
         inside = [*isolated, "sh", "-ec", _INSIDE, "sh", str(system)]
         return subprocess.run(inside, check=False, env=_environment()).returncode == 0

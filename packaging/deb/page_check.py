@@ -68,10 +68,12 @@ def main(arguments: Sequence[str]) -> int:
         pages = _pages(window, login, options.token)
         QTimer.singleShot(0, lambda: QApplication.exit(_check(window, pages, inspect)))
 
-    ports = dependencies.real_dependencies()
+    app_dependencies = dependencies.real_dependencies()
     if options.window == "coordinator":
-        return launcher.open_coordinator(options.connect, folders, ports, None, schedule)
-    return launcher.open_approver([], folders, ports, None, schedule)
+        return launcher.open_coordinator(
+            options.connect, folders, app_dependencies, None, schedule
+        )
+    return launcher.open_approver([], folders, app_dependencies, None, schedule)
 
 
 def _record_warning(

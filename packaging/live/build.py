@@ -22,7 +22,7 @@ from live import packages
 from live.packages import FIRMWARE, LOCK, SYSTEM, TOOLS, read_list
 from live.tree import DebianRoot, complaints, furnish, missing_libraries
 from release import package
-from tooling.machine import SetUpError, tell
+from tooling.machine import SetUpError, print_line
 from tooling.processes import ROOT
 
 MOST_MIB = 120
@@ -71,11 +71,11 @@ def main(arguments: Sequence[str]) -> int:
     try:
         if asked.renew:
             renewed = packages.renew(_apt())
-            tell(f"{len(renewed.packages)} packages are in {LOCK.relative_to(ROOT)}")
+            print_line(f"{len(renewed.packages)} packages are in {LOCK.relative_to(ROOT)}")
         own = asked.deb or package.build(package.DIST)[0]
         iso = build(own, package.DIST, asked.level)
     except SetUpError as error:
-        tell(f"{error.happened}\n\n{error.remedy}")
+        print_line(f"{error.happened}\n\n{error.remedy}")
         return 1
     digest = hashlib.sha256(iso.read_bytes()).hexdigest()
     iso.with_name(f"{iso.name}.sha256").write_text(f"{digest}  {iso.name}\n", "utf-8")
@@ -91,9 +91,11 @@ def check_list() -> int:
     try:
         missing = packages.lacking(read_list(LOCK.read_text("utf-8")), _apt())
     except SetUpError as error:
-        tell(f"skipped the check of the live package list: {' '.join(error.happened.split())}")
+        print_line(
+            f"skipped the check of the live package list: {' '.join(error.happened.split())}"
+        )
         return 0
-    tell(
+    print_line(
         f"the live package list lacks {', '.join(missing)}"
         if missing
         else "the live package list is complete"
@@ -147,7 +149,7 @@ def build(own: Path, dist: Path, level: int = BEST_LEVEL) -> Path:
         shutil.move(trees[SYSTEM] / f"boot/vmlinuz-{kernel}", disc / "boot/vmlinuz")
         shutil.rmtree(trees[SYSTEM] / "boot")
         tools = DebianRoot(trees[TOOLS])
-        tell("compressing the system")
+        print_line("compressing the system")
         pack(trees[SYSTEM], disc / "boot/initrd", tools, made_at, level)
         write_disc(disc, trees[FIRMWARE], tools, made_at, iso)
     if level == BEST_LEVEL and iso.stat().st_size > MOST_MIB << 20:

@@ -21,7 +21,7 @@ from PySide6.QtCore import QDateTime, QSignalBlocker, QTimer
 from PySide6.QtGui import QWheelEvent
 from PySide6.QtWidgets import QApplication, QDateTimeEdit, QGridLayout, QLineEdit, QWidget
 
-from approver_gui.flows.files import KEYS_ON_STICK
+from approver_gui.flows.user_files import KEYS_ON_STICK
 from approver_gui.ui.controls.fields import SearchableComboBox
 from approver_gui.ui.controls.layouts import hbox, set_tab_order, vbox
 from approver_gui.ui.controls.page_stack import ScrollArea
@@ -284,7 +284,7 @@ class FirstPage(QWidget):
             note = tr("A USB drive is inserted. If it is for your keys, choose it above.")
         elif not selected:
             note = tr("To keep a key after switching off, insert a USB drive for it now.")
-        self.keys_note.tell(note)
+        self.keys_note.show_or_hide(note)
         self.keys.setAccessibleDescription(note)
         self.journal.setVisible(bool(selected))
 

@@ -112,19 +112,19 @@ class Console:
 
     _line: socket.socket
 
-    def tell(self, code: str) -> str:
+    def run_code(self, code: str) -> str:
         """Run Python code in the live system and return its output.
 
         Raises:
             SetUpError: If the code raises an exception, or the console does not answer.
         """
         self._line.sendall(base64.b64encode(code.encode()) + b"\n")
-        heard = b""
+        received = b""
         with suppress(TimeoutError), self._line.makefile("rb") as answers:
-            heard = answers.readline()
-        if not heard.endswith(b"\n"):
+            received = answers.readline()
+        if not received.endswith(b"\n"):
             raise SetUpError(f"The live system did not answer:\n{code}", "See serial.log.")
-        output = base64.b64decode(heard).decode("utf-8", "replace").strip()
+        output = base64.b64decode(received).decode("utf-8", "replace").strip()
         if "Traceback (most recent call last)" in output:
             raise SetUpError(f"A step failed in the live system:\n{output}", "See serial.log.")
         return output
@@ -189,8 +189,8 @@ def _look_and_switch_off(machine: VirtualMachine, folder: Path, drive: Path) -> 
         line.connect(str(folder / "console"))
         console = Console(line)
         time.sleep(1)  # wait for the window's processes to start
-        results = {what: console.tell(code) for what, code in _QUESTIONS.items()}
-        machine.put_in(drive)  # only now, because the mounts are checked without a drive
-        results["backup"] = console.tell(_BACKUP)
-        switch_off_with_key_in_memory(machine, lambda: console.tell(_LAST_DECISION))
+        results = {what: console.run_code(code) for what, code in _QUESTIONS.items()}
+        machine.insert(drive)  # only now, because the mounts are checked without a drive
+        results["backup"] = console.run_code(_BACKUP)
+        switch_off_with_key_in_memory(machine, lambda: console.run_code(_LAST_DECISION))
         return results

@@ -22,7 +22,7 @@ from urllib.parse import unquote
 from urllib.request import urlopen
 
 from deb.package import TEMPLATES
-from tooling.machine import APT_UPDATE, SetUpError, apt_get, apt_mirrors, as_root, tell
+from tooling.machine import APT_UPDATE, SetUpError, apt_get, apt_mirrors, as_root, print_line
 
 LOCK = Path(__file__).with_name("packages.lock")
 KEYRING = Path("/usr/share/keyrings/debian-archive-keyring.gpg")
@@ -192,7 +192,7 @@ class Apt:
     def download(self, packages: Sequence[str], folder: Path) -> None:
         """Download packages, given as NAME=VERSION, to a folder, skipping failures."""
         if failure := apt_get(*self._options(), "download", *packages, folder=folder):
-            tell(f"some packages could not be downloaded from the mirror: {failure}")
+            print_line(f"some packages could not be downloaded from the mirror: {failure}")
 
     def _options(self) -> list[str]:
         settings = {
@@ -299,7 +299,7 @@ def fetch(
     folder.mkdir(parents=True, exist_ok=True)
     missing = [package for package in {*wanted.packages} if not _is_downloaded(package, folder)]
     if missing and apt:
-        tell(f"downloading {len(missing)} Debian packages")
+        print_line(f"downloading {len(missing)} Debian packages")
         _download_from_mirror(missing, folder, apt)
     for package in missing:
         if not _is_downloaded(package, folder):

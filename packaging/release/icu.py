@@ -16,7 +16,7 @@ from pathlib import Path
 from tooling.machine import DAEMON_FOLDERS, SetUpError
 
 PROGRAMS = {"icupkg": "icu-devtools", "as": "binutils", "ld": "binutils", "nm": "binutils"}
-_KEPT = (
+_INCLUDED = (
     *("coll/*", "*.icu", "*.nrm", "root.res", "res_index.res", "pool.res", "de.res", "en.res"),
     *("supplementalData.res", "likelySubtags.res", "keyTypeData.res", "numberingSystems.res"),
     *("zoneinfo64.res", "timezoneTypes.res", "windowsZones.res", "metaZones.res"),
@@ -58,11 +58,11 @@ def shrink(library: Path, work: Path) -> None:
         "".join(f"{item}\n" for item in items if not is_kept(item))
     )
     (work / "kept").mkdir()
-    kept = work / "kept" / whole.name
-    _output_of("icupkg", "-r", str(work / "remove.txt"), str(whole), str(kept))
+    target = work / "kept" / whole.name
+    _output_of("icupkg", "-r", str(work / "remove.txt"), str(whole), str(target))
     source = work / "data.s"
     compiled = work / "data.o"
-    source.write_text(_SOURCE.format(symbol=match[3], data=kept))
+    source.write_text(_SOURCE.format(symbol=match[3], data=target))
     _output_of("as", "-o", str(compiled), str(source))
     named = (
         "-shared",
@@ -79,7 +79,8 @@ def shrink(library: Path, work: Path) -> None:
 def is_kept(item: str) -> bool:
     """Return whether Qt may need an item of ICU's data."""
     return any(
-        item.count("/") == pattern.count("/") and fnmatch(item, pattern) for pattern in _KEPT
+        item.count("/") == pattern.count("/") and fnmatch(item, pattern)
+        for pattern in _INCLUDED
     )
 
 

@@ -12,7 +12,7 @@ from collections.abc import Iterator, Sequence
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
 
-from tooling.machine import tell
+from tooling.machine import print_line
 from tooling.processes import ROOT, empty_home, offscreen, patience
 from tooling.python_version import WINDOWS_PYTHON
 
@@ -95,10 +95,10 @@ def check(python: str, rest: Sequence[str]) -> list[str]:
     """
     failed = []
     for name, arguments in _QUICK.items():
-        tell(name)
+        print_line(name)
         if offscreen([python, "-m", *arguments]):
             failed.append(name)
-    tell("pytest and mypy, in parallel")
+    print_line("pytest and mypy, in parallel")
     with (
         empty_home(os.environ) as home,
         files_in_memory() as in_memory,
@@ -121,7 +121,7 @@ def check(python: str, rest: Sequence[str]) -> list[str]:
         tests = stack.enter_context(subprocess.Popen(command, cwd=ROOT, env=variables))
         with patience((*types, tests)):
             if not any(process.wait() for process in types) and tests.poll() is None:
-                tell("mypy passed")
+                print_line("mypy passed")
             if tests.wait():
                 failed.append("pytest")
         if any(process.returncode for process in types):
@@ -144,7 +144,7 @@ def fuzz(python: str, arguments: Sequence[str]) -> int:
     while not rounds or time.time() < end:
         rounds += 1
         seed = secrets.randbelow(_SEEDS)
-        tell(f"round {rounds}, seed {seed}")
+        print_line(f"round {rounds}, seed {seed}")
         round_arguments = [
             "-m",
             "hypothesis or dice",
@@ -154,5 +154,5 @@ def fuzz(python: str, arguments: Sequence[str]) -> int:
         ]
         if status := offscreen(pytest(python, round_arguments), order_of_sets(round_arguments)):
             return status
-    tell(f"nothing found in {rounds} {'round' if rounds == 1 else 'rounds'}")
+    print_line(f"nothing found in {rounds} {'round' if rounds == 1 else 'rounds'}")
     return 0

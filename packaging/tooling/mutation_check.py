@@ -11,7 +11,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from tooling.environment import LOCKED_ONLY, base_interpreter, create_empty, run_pip
-from tooling.machine import tell
+from tooling.machine import print_line
 from tooling.pip_source import obtain
 from tooling.processes import ROOT, offscreen
 
@@ -38,7 +38,7 @@ def install(folder: Path) -> Path:
     digest = hashlib.sha256("\n".join(inputs).encode()).hexdigest()
     if stamp.exists() and stamp.read_text("utf-8") == digest:
         return python
-    tell(f"installing mutmut into {folder}")
+    print_line(f"installing mutmut into {folder}")
     create_empty(base, folder)
     scratch = folder / "scratch"
     (scratch / "tmp").mkdir(parents=True)

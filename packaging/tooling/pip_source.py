@@ -68,20 +68,20 @@ class Pip:
         Settings for the package index are kept, and those for the installation location are
         removed.
         """
-        kept = {
+        inherited = {
             name: value
             for name, value in environ.items()
             if not name.startswith("PYTHON") and name not in _DROPPED
         }
-        kept |= {
+        inherited |= {
             "PIP_DISABLE_PIP_VERSION_CHECK": "1",
             "PIP_REQUIRE_VIRTUALENV": "0",
             "PIP_ROOT_USER_ACTION": "ignore",
             "PIP_USER": "0",
         }
         if self.certificates is not None:
-            kept.setdefault("PIP_CERT", str(self.certificates))
-        return kept
+            inherited.setdefault("PIP_CERT", str(self.certificates))
+        return inherited
 
 
 def obtain(base: Path, build: Path) -> Pip:

@@ -14,7 +14,7 @@ from pathlib import Path
 
 from tooling import checks
 from tooling.environment import LOCKED_ONLY, base_interpreter, create_empty, run_pip
-from tooling.machine import SetUpError, tell
+from tooling.machine import SetUpError, print_line
 from tooling.pip_source import obtain
 from tooling.processes import ROOT, offscreen
 from windows import conda_source
@@ -55,7 +55,7 @@ def install(folder: Path) -> Path:
     stamp = folder / "stamp"
     if stamp.exists() and stamp.read_text("utf-8") == digest:
         return folder
-    tell(f"installing pkilint and OpenSSL into {folder}")
+    print_line(f"installing pkilint and OpenSSL into {folder}")
     shutil.rmtree(folder, ignore_errors=True)
     pip = obtain(base, ROOT / "build")
     scratch = folder / "scratch"

@@ -11,7 +11,7 @@ from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from types import MappingProxyType
 
-from tooling.machine import SetUpError, tell
+from tooling.machine import SetUpError, print_line
 
 ROOT = Path(__file__).resolve().parents[2]
 LAUNCHERS = ROOT / "build/programs/bin"
@@ -30,14 +30,14 @@ def clean(environ: Mapping[str, str]) -> dict[str, str]:
 
 def offscreen_environment(environ: Mapping[str, str], home: Path) -> dict[str, str]:
     """Return an environment with no display, no keyring and a substitute home folder."""
-    kept = {
+    inherited = {
         name: value
         for name, value in clean(environ).items()
         if name not in _NOT_FOR_TESTS and not name.startswith(("QT_", "XDG_", "PYTEST_"))
     }
     folders = ("CONFIG_HOME", "DATA_HOME", "STATE_HOME", "CACHE_HOME", "RUNTIME_DIR")
-    kept |= {f"XDG_{folder}": str(home / folder.lower()) for folder in folders}
-    return kept | {"HOME": str(home), "LC_ALL": "C.UTF-8", "QT_QPA_PLATFORM": "offscreen"}
+    inherited |= {f"XDG_{folder}": str(home / folder.lower()) for folder in folders}
+    return inherited | {"HOME": str(home), "LC_ALL": "C.UTF-8", "QT_QPA_PLATFORM": "offscreen"}
 
 
 def offscreen(command: Sequence[str], more: Mapping[str, str] = MappingProxyType({})) -> int:
@@ -118,6 +118,6 @@ def exclusive(folder: Path, name: str, refusal: str = "") -> Iterator[None]:
         except BlockingIOError:
             if refusal:
                 raise SetUpError(refusal, "Then run the command again.") from None
-            tell("waiting for another dev.py process in this checkout to finish")
+            print_line("waiting for another dev.py process in this checkout to finish")
             fcntl.flock(lock_file, fcntl.LOCK_EX)
         yield

@@ -66,43 +66,43 @@ class Rehearsal:
     def make_key(self) -> None:
         """Generate the rehearsal key using the dialog."""
         self.hand.wait(lambda: self.controller.context.keys_known, "the list of keys")
-        self.hand.look()
+        self.hand.wait_for_painting()
         self.controller.at_keys().make_key()
         dialog = self.hand.dialog(self.window, NewKeyDialog)
         dialog.name.setText("rehearsal")
         dialog.passphrase.first.setText(self.passphrase)
         dialog.passphrase.again.setText(self.passphrase)
         dialog.alone.setChecked(True)
-        self.hand.look()
+        self.hand.wait_for_painting()
         dialog.primary.click()
         steps_dialog = self.hand.dialog(self.window, NewKeyStepsDialog)
-        self.hand.look()
+        self.hand.wait_for_painting()
         steps_dialog.close()
-        self.hand.look()
+        self.hand.wait_for_painting()
 
     def approve(self, token: Path) -> TokenSaved:
         """Open, review and sign a token, and save the signed file."""
         page = self.controller.approve
         self.controller.open_files([token])
         self.hand.wait(lambda: isinstance(page.state, TokenOpened), "the token to open")
-        self.hand.look()
+        self.hand.wait_for_painting()
         page.review.approve.click()
         dialog = self.hand.dialog(self.window, ApproveDialog)
         dialog.username.setText(USER)
         dialog.role.setCurrentText("admin")
         dialog.reason.setText("Rehearsal with a published sample")
         dialog.passphrase.setText(self.passphrase)
-        self.hand.look()
+        self.hand.wait_for_painting()
         dialog.primary.click()
         self.hand.wait(lambda: isinstance(page.state, TokenSaved), "the signed file")
-        self.hand.look()
+        self.hand.wait_for_painting()
         if not isinstance(page.state, TokenSaved):
             sys.exit("Nothing was saved")
         return page.state
 
-    def look_back(self) -> None:
+    def review_evidence(self) -> None:
         """Show the journal."""
-        self.controller.turn_to(2)
+        self.controller.select_page(2)
         page = self.controller.journal
         self.hand.wait(lambda: not page.worker.is_busy, "the journal")
-        self.hand.look()
+        self.hand.wait_for_painting()

@@ -142,7 +142,7 @@ class Camera:
         if isinstance(focused := window.focusWidget(), QAbstractButton | QLabel):
             focused.clearFocus()
         self.driver.settle(window)
-        self.driver.look()
+        self.driver.wait_for_painting()
         return window.grab().toImage()
 
 
@@ -266,14 +266,18 @@ def show_bare_token(
 def show_plan(camera: Camera, folder: Path, settings: Settings) -> None:
     """Plan a rehearsal with two admins and three crypto users, and run it to its first stop."""
     home = folder / "planner"
-    ports = dependencies.setup_ports(
+    app_dependencies = dependencies.setup_dependencies(
         AppFolders.under(home), replace(dependencies.real_dependencies(), open_box=no_keyring)
     )
     coordinator = CoordinatorDriver(
-        camera.driver, home, open_hsm=ports.open_hsm, clock=_now, setup_ports=lambda: ports
+        camera.driver,
+        home,
+        open_hsm=app_dependencies.open_hsm,
+        clock=_now,
+        setup_dependencies=lambda: app_dependencies,
     )
     coordinator.context.settings = settings
-    coordinator.controller.turn_to(SETUP)
+    coordinator.controller.select_page(SETUP)
     setup = coordinator.controller.setup
     camera.driver.wait(lambda: setup.stack.currentWidget() is setup.plan, "the Plan page")
     camera.driver.settle(coordinator.context)
@@ -389,10 +393,10 @@ class CeremonyTour:
     def show_other_pages(self) -> None:
         controller = self.guide.controller
         file = changed_salaries(_now().date())
-        controller.turn_to(TEAM)
+        controller.select_page(TEAM)
         self.camera.take("team", self.coordinator)
         write_ca_folder(ca_folder := self.session.folder / "example-root-ca", _now())
-        controller.turn_to(CERTIFICATES)
+        controller.select_page(CERTIFICATES)
         controller.certificates.open_folder(ca_folder)
         self._wait(lambda: controller.certificates.ca)
         controller.certificates.issued.view.choose(0)
@@ -400,7 +404,7 @@ class CeremonyTour:
         self._show_certificate_form()
         payload = self.session.folder / file.name
         payload.write_bytes(file.data)
-        controller.turn_to(CEREMONY)
+        controller.select_page(CEREMONY)
         controller.new_operation()
         controller.operation.take_files([payload])
         self.driver.settle(self.coordinator)

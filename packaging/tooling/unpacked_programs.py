@@ -14,7 +14,14 @@ import tempfile
 from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 
-from tooling.machine import APT_UPDATE, SetUpError, apt_get, find_program, is_offline, tell
+from tooling.machine import (
+    APT_UPDATE,
+    SetUpError,
+    apt_get,
+    find_program,
+    is_offline,
+    print_line,
+)
 
 SERVICE_PROGRAMS: Mapping[str, Sequence[str]] = {
     # Installing gnome-keyring also installs and starts the system's D-Bus service.
@@ -95,15 +102,15 @@ def provide(launchers: Path) -> None:
         if find_program(program):
             continue
         if not can_unpack():
-            tell(f"{program} is not installed, so the tests that use it will be skipped.")
+            print_line(f"{program} is not installed, so the tests that use it will be skipped.")
             continue
         root = launchers.with_name(program)
         try:
             if not root.is_dir():
-                tell(f"unpacking {packages[0]} into {root}")
+                print_line(f"unpacking {packages[0]} into {root}")
                 unpack(packages, root, with_libraries=True)
         except SetUpError as error:
-            tell(f"The tests that use {program} will be skipped. {error.happened}")
+            print_line(f"The tests that use {program} will be skipped. {error.happened}")
             continue
         launchers.mkdir(exist_ok=True)
         draft = launchers / f"{program}.new"  # Another run may be using the launcher.

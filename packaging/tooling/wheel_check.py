@@ -13,7 +13,7 @@ from pathlib import Path
 
 from release.package import pack_python
 from tooling import environment
-from tooling.machine import tell
+from tooling.machine import print_line
 from tooling.pip_source import obtain
 from tooling.processes import ROOT, offscreen
 
@@ -47,7 +47,7 @@ def check(*, newest: bool = False) -> list[str]:
 
 def _install_and_rehearse(wheel: Path, *, newest: bool) -> int:
     base = environment.base_interpreter()
-    tell(f"installing the wheel for Python {sys.version.split()[0]} ({base})")
+    print_line(f"installing the wheel for Python {sys.version.split()[0]} ({base})")
     project = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["project"]
     extras = ",".join(project["optional-dependencies"])
     with tempfile.TemporaryDirectory(dir=wheel.parent) as name:

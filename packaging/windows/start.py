@@ -15,8 +15,8 @@ if sys.platform == "win32":
     os.add_dll_directory(str(_HERE))
 # Child processes of the window must not open a terminal.
 sys.executable = str(_HERE / ("pythonw.exe" if _IS_WINDOWED else "python.exe"))
-ports = real_dependencies()
+dependencies = real_dependencies()
 if _IS_WINDOWED:
     # Only our own error reports may reach the message box: a traceback can quote a secret.
     sys.stderr = None
-sys.exit(main(sys.argv[1:], ports))
+sys.exit(main(sys.argv[1:], dependencies))

@@ -46,7 +46,7 @@ class ExecuteHarness:
         (folder / "payment.json").write_bytes(DOCUMENT)
         self.roster = folder / "own roster.json"
         self.roster.write_bytes(dump(a_roster()))
-        self.made = SignatureStore(folder / "signatures")
+        self.signature_store = SignatureStore(folder / "signatures")
         self.waits = 0
         self._script: Iterator[Callable[[], object]] = iter(())
         self.new_password = ""
@@ -65,9 +65,9 @@ class ExecuteHarness:
             clock=self.desk.clock,
             roster_file=self.roster,
             pause=self._pause,
-            signature_store=self.made,
+            signature_store=self.signature_store,
         )
-        run = partial(execute_command.run, office=coordinator)
+        run = partial(execute_command.run, context=coordinator)
         return run_directly(run, *base, *places, *argv, typed=self._answer)
 
     def sign(self, *argv: object, **more: Any) -> CommandResult:

@@ -26,17 +26,19 @@ class RosterConsole:
         self.recognition = ClusterRecognition(console.places, console.clock)
         self.meet("Payments", CLUSTER_ID)
         self.keep(a_roster())
-        self.roster_file = self.recognition.keeper.path
+        self.roster_file = self.recognition.roster_file.path
 
-    def meet(self, name, ident) -> None:
-        book, connection = self.recognition.known_clusters, Local(cluster_id=ident)
-        cluster, _is_new = book.meet(connection, ClusterIdentity(ident), self.console.clock())
+    def meet(self, name, cluster_id) -> None:
+        book, connection = self.recognition.known_clusters, Local(cluster_id=cluster_id)
+        cluster, _is_new = book.meet(
+            connection, ClusterIdentity(cluster_id), self.console.clock()
+        )
         book.name(cluster.id, name, cluster.colour, cluster.purpose)
-        self.recognition.turn_to(name)
+        self.recognition.select(name)
 
     def keep(self, roster) -> None:
-        self.recognition.keeper.load()
-        self.recognition.keeper.save(roster, [member.user_id for member in roster.members])
+        self.recognition.roster_file.load()
+        self.recognition.roster_file.save(roster, [member.user_id for member in roster.members])
 
     def policy(self, *argv):
         return self.console.run("roster", "policy", *argv)
@@ -59,7 +61,7 @@ class RosterConsole:
         return [self.signed(path, name) for name in people]
 
     @property
-    def kept(self):
+    def stored_roster(self):
         return parse(self.roster_file.read_bytes())
 
     def copy(self, name):

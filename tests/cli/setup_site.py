@@ -100,7 +100,7 @@ class Site:
     def write_plan(self, *, without: str = "", more: str = "", has_roots: bool = True) -> None:
         text = PLAN + self.quorum
         for root in RootOwner if has_roots else ():
-            certificates = self.papers()
+            certificates = self.certificates()
             text += f'[[roots]]\nroot = "{root.value}"\n'
             text += f'fingerprint = "{fingerprint(certificates.root(root) or b"").hex()}"\n'
         for name, role in self.everybody.items():
@@ -109,7 +109,7 @@ class Site:
                 text += f'key = "{self.keys.get(name, name)}"\n'
         self.plan.write_text((text + more).replace(without, ""))
 
-    def papers(self) -> ClusterCertificates:
+    def certificates(self) -> ClusterCertificates:
         plane = EmbeddedPlane(self.state, now)
         (described,) = plane.clusters()
         return certificates_of(
@@ -126,7 +126,7 @@ class Site:
 
     def ownership(self) -> Any:
         with Cluster.open(self.state) as cluster:
-            return cluster.deed()
+            return cluster.read_ownership()
 
     def run(self, *more: object, **passwords: str) -> CommandResult:
         """Run the command, passing all secrets through a file descriptor.
@@ -152,7 +152,7 @@ class Site:
         return run_directly(run, "cluster", "setup", "--plan", self.plan, *more, typed=typed)
 
     def context(self) -> SetupContext:
-        ports = SetupDependencies(
+        dependencies = SetupDependencies(
             places=self.places,
             clock=self.clock,
             open_hsm=self._open,
@@ -161,7 +161,9 @@ class Site:
             ),
             aws=self.aws,
         )
-        return SetupContext(ports, self.store(self.places.keys_folder), self.pauses, self.stops)
+        return SetupContext(
+            dependencies, self.store(self.places.keys_folder), self.pauses, self.stops
+        )
 
     def _open(self, way: Connection) -> HsmSession:
         return CloudhsmCli(tool(way))
@@ -169,7 +171,7 @@ class Site:
     def store(self, folder: Path) -> KeyStore:
         return KeyStore(folder, raise_no_keyring, self.clock, FAST_ARGON2)
 
-    def acts(self) -> list[str]:
+    def event_names(self) -> list[str]:
         return [entry.event for entry in examine(self.places.journal_file).entries]
 
 
@@ -192,6 +194,6 @@ def _no_aws(_choice: AwsChoice) -> ControlPlane:
 
 
 def setup_flow_of(site):
-    flow = open_setup(open_plan(site.plan).target, site.context().ports)
+    flow = open_setup(open_plan(site.plan).target, site.context().dependencies)
     flow.read_facts()
     return flow

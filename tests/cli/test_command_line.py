@@ -330,7 +330,7 @@ def test_command_help_describes_every_option_within_80_columns(name, refused, mo
     assert output.startswith(f"usage: approver-gui {name}")
     options = re.findall(r"^  (?:-h, )?(--[a-z-]+)(.*(?:\n {20,}.*)?)", output, re.MULTILINE)
     assert options
-    assert [name for name, words_of_it in options if not words_of_it.strip()] == []
+    assert [name for name, description in options if not description.strip()] == []
     assert [line for line in output.splitlines() if len(line) > 80 and "{" not in line] == []
     assert output.isascii()
     below = [

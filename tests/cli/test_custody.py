@@ -92,7 +92,7 @@ def test_both_kinds_of_key_have_the_same_custody(console, tmp_path, kind):
 
     # A used name and a smart card are refused before any secret is requested.
     card = SmartCardKey("card", console.clock(), "card.so", "S1", "Card", "01", a_key().public)
-    store.on_cards.put_in(card)
+    store.on_cards.add(card)
     for arguments, problem in (
         ((*kind.create, "OURS"), "already in use"),
         (("restore", backup, "--passphrase-only"), "already in use"),

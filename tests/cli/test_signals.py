@@ -142,22 +142,22 @@ def test_signal_interrupts_pause():
         killer.start()
         stops.pause(3000)
 
-    with stops.heard():
+    with stops.installed():
         with pytest.raises(StoppedError):
             wait()
         killer.join()
     assert stops.code(ExitCode.INTERRUPTED) == ExitCode.TERMINATED
-    assert stops.words().startswith("Stopped by SIGTERM.")
+    assert stops.message().startswith("Stopped by SIGTERM.")
 
 
 def test_signal_is_deferred_until_critical_section_ends():
     stops, done = SignalHandler(), []
-    with stops.heard():
-        with stops.whole():
+    with stops.installed():
+        with stops.uninterrupted():
             send_sigterm()
             done.append("saved")
         with pytest.raises(StoppedError):
-            stops.go_on()
+            stops.raise_if_stopped()
     assert done == ["saved"]
     assert stops.code(DONE) == DONE
     assert stops.code(UNKNOWN) == UNKNOWN
@@ -166,8 +166,8 @@ def test_signal_is_deferred_until_critical_section_ends():
 
 def test_signal_calls_each_abort_callback_once():
     stops, aborted = SignalHandler(), []
-    with stops.heard(), stops.whole(lambda: aborted.append("outer")):
-        with stops.whole(lambda: aborted.append("inner")):
+    with stops.installed(), stops.uninterrupted(lambda: aborted.append("outer")):
+        with stops.uninterrupted(lambda: aborted.append("inner")):
             send_sigterm()
         send_sigterm()
     assert aborted == ["inner", "outer"]
@@ -175,7 +175,7 @@ def test_signal_calls_each_abort_callback_once():
 
 def test_no_request_is_sent_after_signal(tmp_path):
     stops, called = SignalHandler(), tmp_path / "called"
-    with stops.heard(), stops.whole():
+    with stops.installed(), stops.uninterrupted():
         send_sigterm()
     with pytest.raises(HsmSessionLostError, match="aborted"):
         stops.guard(CloudhsmCli(ToolCommandLine(("touch", str(called))))).ask(ListUsers())
@@ -185,7 +185,7 @@ def test_no_request_is_sent_after_signal(tmp_path):
 def test_signal_handlers_are_restored_and_ignored_signals_stay_ignored():
     before = signal.signal(signal.SIGHUP, signal.SIG_IGN)
     try:
-        with SignalHandler().heard():
+        with SignalHandler().installed():
             assert signal.getsignal(signal.SIGHUP) is signal.SIG_IGN
             os.kill(os.getpid(), signal.SIGHUP)
             assert signal.getsignal(signal.SIGTERM) is not signal.SIG_DFL
@@ -199,7 +199,7 @@ def test_no_signal_handler_is_installed_outside_main_thread():
     heard: list[bool] = []
 
     def elsewhere() -> None:
-        with stops.heard():
+        with stops.installed():
             heard.append(signal.getsignal(signal.SIGTERM) is not signal.SIG_DFL)
 
     thread = threading.Thread(target=elsewhere)

@@ -38,7 +38,7 @@ class AuthorityHarness:
         )
         self.authorities = CaStore(self.folder, self.store, self.clock)
 
-    def made(self, name: str = "ours", **options: int) -> CaInfo:
+    def create_ca(self, name: str = "ours", **options: int) -> CaInfo:
         """Create a CA with a 2,048-bit key."""
         return self.authorities.make(name, secret(), KEYRING, OURS, bits=2048, **options)
 

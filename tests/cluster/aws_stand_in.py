@@ -31,7 +31,7 @@ CHANGES: dict[str, Callable[[AwsControlPlane], object]] = {
     "DeleteHsm": lambda plane: plane.delete_hsm(CLUSTER, HSM),
     "DeleteCluster": lambda plane: plane.delete_cluster(CLUSTER),
 }
-ACTS: dict[str, Callable[[AwsControlPlane], object]] = {
+ACTIONS: dict[str, Callable[[AwsControlPlane], object]] = {
     "DescribeClusters": lambda plane: plane.describe(CLUSTER),
     **CHANGES,
 }

@@ -17,7 +17,7 @@ def known(common_name):
     return {"subject": root, "issuer": root}, {"issuer": root}
 
 
-def made() -> dict[str, tuple[str, str, dict[str, dict[str, Any]], Verdict]]:
+def faulty_cases() -> dict[str, tuple[str, str, dict[str, dict[str, Any]], Verdict]]:
     """Return a table of test cases, one for each certificate fault.
 
     Each row contains the IDs of the checks that fail, part of the first failure's message, the

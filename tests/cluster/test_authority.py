@@ -74,7 +74,7 @@ def test_new_ca_has_trust_anchor_profile_and_unique_name(ca_env):
     with ca_env.store.unlock("ours", secret()) as key:
         assert key.key_info.public.bits == 3072
 
-    refused("already in use", ca_env.made, error=KeyStoreError)
+    refused("already in use", ca_env.create_ca, error=KeyStoreError)
     assert ca_env.names() == {"ours.crt", "ours.key.json"}
     assert certificate.read_bytes() == ca_info.certificate
     sealed = ca_env.folder / "ours.key.json"
@@ -89,12 +89,13 @@ def test_ca_is_not_created_if_key_size_or_validity_is_invalid_or_name_is_taken(c
         with pytest.raises(ValueError, match=str(bits)):
             ca_env.authorities.make("ours", secret(), KEYRING, OURS, bits=bits)
     refused(
-        "Invalid validity period", *(partial(ca_env.made, years=years) for years in (0, 51))
+        "Invalid validity period",
+        *(partial(ca_env.create_ca, years=years) for years in (0, 51)),
     )
     assert not ca_env.folder.exists()
     ca_env.folder.mkdir()
     (ca_env.folder / "ours.crt").write_bytes(a_certificate())
-    refused("already in use", ca_env.made, error=KeyStoreError)
+    refused("already in use", ca_env.create_ca, error=KeyStoreError)
     assert ca_env.names() == {"ours.crt"}
 
 
@@ -133,7 +134,7 @@ def test_ca_key_without_certificate_is_listed_as_unfinished_until_completed_or_d
 
     inventory = ca_env.authorities.inventory()
     assert [key.name for key in inventory.unfinished] == ["other", "ours"]
-    assert (inventory.ca_infos, inventory.troubles) == ((), ())
+    assert (inventory.ca_infos, inventory.unusable_files) == ((), ())
     refused("no certificate yet", lambda: signed(ca_env), error=KeyStoreError)
     assert ca_env.authorities.delete("other") is None
 
@@ -145,7 +146,7 @@ def test_ca_key_without_certificate_is_listed_as_unfinished_until_completed_or_d
 
 @pytest.mark.parametrize("swap", [b"", b"noise", "other", "folder"])
 def test_replaced_ca_certificate_is_reported_and_blocks_signing(ca_env, swap):
-    ca_env.made()
+    ca_env.create_ca()
     place = ca_env.folder / "ours.crt"
     if swap == "folder":
         place.unlink()
@@ -156,15 +157,15 @@ def test_replaced_ca_certificate_is_reported_and_blocks_signing(ca_env, swap):
     inventory = ca_env.authorities.inventory()
 
     assert (inventory.ca_infos, inventory.unfinished) == ((), ())
-    assert [error.file_name for error in inventory.troubles] == ["ours.crt"]
-    assert ("directory" in str(inventory.troubles[0].reason)) is (swap == "folder")
+    assert [error.file_name for error in inventory.unusable_files] == ["ours.crt"]
+    assert ("directory" in str(inventory.unusable_files[0].reason)) is (swap == "folder")
     with pytest.raises((KeyStoreError, CertificateError)):
         signed(ca_env)
 
 
 @pytest.mark.parametrize("name", [None, "again"])
 def test_ca_is_restored_from_backup_and_deleted_without_leftovers(ca_env, tmp_path, name):
-    ca_info = ca_env.made()
+    ca_info = ca_env.create_ca()
     backup = ca_env.authorities.keys.backup("ours", secret())
     elsewhere = AuthorityHarness(tmp_path / "elsewhere")
 
@@ -399,7 +400,7 @@ def test_subordinate_ca_expires_when_its_root_expires(root, below, tmp_path):
 @pytest.mark.parametrize("whose", ["ours", "theirs", "handmade"])
 def test_openssl_verifies_issued_certificate(present, tmp_path, whose):
     if whose == "ours":
-        ca_info = present.made()
+        ca_info = present.create_ca()
     else:
         ca_info = present.imported(
             certificate=custom_ca_certificate() if whose == "handmade" else None
@@ -412,7 +413,7 @@ def test_openssl_verifies_issued_certificate(present, tmp_path, whose):
 
 
 def test_issued_certificate_copies_csr_subject_and_key_but_not_extensions(ca_env, tmp_path):
-    ca_info = ca_env.made()
+    ca_info = ca_env.create_ca()
     key = tmp_path / "key.pem"
     key.write_bytes(pem_of(another_key()))
     ca_extension = ("-addext", "basicConstraints=critical,CA:TRUE")
@@ -430,7 +431,7 @@ def test_issued_certificate_copies_csr_subject_and_key_but_not_extensions(ca_env
 
 
 def test_issued_certificate_never_outlives_ca(ca_env):
-    ca_info = ca_env.made(years=3)
+    ca_info = ca_env.create_ca(years=3)
     assert read(signed(ca_env)).begins == ca_info.valid_from
 
     ca_env.clock.move(days=100)
@@ -461,7 +462,7 @@ def csr_with_key(*kind):
     ],
 )
 def test_invalid_csr_is_not_signed(ca_env, make, why):
-    ca_env.made()
+    ca_env.create_ca()
 
     refused(why, lambda: signed(ca_env, make()), error=(RefusedError, CertificateError))
 
@@ -479,7 +480,7 @@ def test_valid_csr_passes_every_check():
 
 
 def test_ca_warns_in_its_last_year_and_refuses_to_sign_outside_validity(ca_env):
-    ca_info = ca_env.made()
+    ca_info = ca_env.create_ca()
 
     ca_env.clock.now = ca_info.valid_until - 364 * DAY
     warning = str(ca_env.authorities.ca_info("ours").warning)
@@ -515,7 +516,7 @@ def name_with_tag(tag):
 
 @pytest.mark.long
 def test_subject_of_any_string_type_is_copied_exactly_or_refused(ca_env):
-    ca_env.made()
+    ca_env.create_ca()
 
     def is_carried(subject):
         csr = certificate_builders.csr(

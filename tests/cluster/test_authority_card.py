@@ -19,14 +19,14 @@ pytestmark = needs_soft_card
 
 
 @pytest.fixture
-def kept(soft_card) -> SmartCardKey:
+def card_key(soft_card) -> SmartCardKey:
     """Generate a key on a smart card."""
     link = SmartCardClient(soft_card)
     (card,) = link.cards()
     link.make(card.serial, "0a", "our CA", Secret(PIN))
     ((key,),) = (card.keys for card in link.cards())
     link.close()
-    return SmartCardKey("ours", Clock()(), soft_card, card.serial, "", key.ident, key.public)
+    return SmartCardKey("ours", Clock()(), soft_card, card.serial, "", key.key_id, key.public)
 
 
 @pytest.fixture
@@ -38,28 +38,28 @@ def store(tmp_path) -> KeyStore:
 
 
 @pytest.mark.long
-def test_smart_card_ca_creates_its_certificate_and_signs_csr(kept, store, tmp_path):
+def test_smart_card_ca_creates_its_certificate_and_signs_csr(card_key, store, tmp_path):
     authorities = CaStore(tmp_path / "authorities", store, Clock())
     with pytest.raises(WrongPassphraseError):
-        authorities.use_card(kept, Secret("13579246"), Subject("Our CA"))
+        authorities.use_card(card_key, Secret("13579246"), Subject("Our CA"))
     assert authorities.inventory().unfinished == ()
 
-    ca_info = authorities.use_card(kept, Secret(PIN), Subject("Our CA"))
+    ca_info = authorities.use_card(card_key, Secret(PIN), Subject("Our CA"))
     assert authorities.ca_infos() == (ca_info,)
     signed = authorities.sign_csr("ours", Secret(PIN), a_request())
     assert rejection_reason(a_request(), signed, ca_info.certificate, Clock()()) is None
 
 
 @pytest.mark.long
-def test_smart_card_ca_can_be_certified_by_parent_ca(kept, store, tmp_path):
+def test_smart_card_ca_can_be_certified_by_parent_ca(card_key, store, tmp_path):
     authorities = CaStore(tmp_path / "authorities", store, Clock())
     root = AuthorityHarness(tmp_path / "offline")
     root.authorities.make("root", secret(), Protection.KEYRING, Subject("Root"), bits=2048)
     with pytest.raises(WrongPassphraseError):
-        authorities.use_card_below(kept, Secret("13579246"), Subject("Our CA"))
+        authorities.use_card_below(card_key, Secret("13579246"), Subject("Our CA"))
     assert authorities.inventory().unfinished == ()
 
-    request = authorities.use_card_below(kept, Secret(PIN), Subject("Our CA"))
+    request = authorities.use_card_below(card_key, Secret(PIN), Subject("Our CA"))
     ca_info = authorities.attach("ours", root.authorities.certify("root", secret(), request))
 
     signed = authorities.sign_csr("ours", Secret(PIN), a_request())
@@ -67,11 +67,11 @@ def test_smart_card_ca_can_be_certified_by_parent_ca(kept, store, tmp_path):
 
 
 @pytest.mark.long
-def test_approver_key_cannot_be_used_as_ca_key(kept, store, tmp_path):
+def test_approver_key_cannot_be_used_as_ca_key(card_key, store, tmp_path):
     approving = KeyStore(
         tmp_path / "keys", raise_no_keyring, Clock(), FAST_ARGON2, connect_card=SmartCardClient
     )
-    approving.on_cards.put_in(kept)
+    approving.on_cards.add(card_key)
     store.on_cards.others = (tmp_path / "keys",)
     with pytest.raises(KeyStoreError, match="already"):
-        store.on_cards.put_in(kept)
+        store.on_cards.add(card_key)

@@ -64,7 +64,7 @@ def recover(place):
     Returns the inventory from before the CA was completed.
     """
     inventory = authorities_in(place).inventory()
-    assert inventory.troubles == ()
+    assert inventory.unusable_files == ()
     assert len(inventory.ca_infos) + len(inventory.unfinished) <= 1
     authorities = authorities_in(place)
     # a failed attempt counted before the kill would make the test wait

@@ -12,7 +12,7 @@ from botocore import compat, credentials
 from approver_gui.cluster.control_plane import AwsControlPlane
 from approver_gui.errors import ApproverError
 from tests.cluster.aws_stand_in import (
-    ACTS,
+    ACTIONS,
     CLUSTER,
     KEY,
     KEY_ID,
@@ -78,7 +78,11 @@ def test_unusable_profile_is_reported_without_its_secrets(plane_with, settings):
 
 @pytest.mark.parametrize(
     "action",
-    [lambda it: it.describe_briefly(CLUSTER), ACTS["DescribeClusters"], ACTS["DeleteHsm"]],
+    [
+        lambda it: it.describe_briefly(CLUSTER),
+        ACTIONS["DescribeClusters"],
+        ACTIONS["DeleteHsm"],
+    ],
 )
 def test_expired_variables_are_reported(plane_with, monkeypatch, action):
     for name in ("ACCESS_KEY_ID", "SECRET_ACCESS_KEY", "SESSION_TOKEN"):
@@ -95,7 +99,11 @@ def test_expired_variables_are_reported(plane_with, monkeypatch, action):
 @pytest.mark.parametrize("prefix", ["", VIA_SOURCE])
 @pytest.mark.parametrize(
     "action",
-    [lambda it: it.describe_briefly(CLUSTER), ACTS["DescribeClusters"], ACTS["DeleteHsm"]],
+    [
+        lambda it: it.describe_briefly(CLUSTER),
+        ACTIONS["DescribeClusters"],
+        ACTIONS["DeleteHsm"],
+    ],
 )
 def test_profile_from_aws_login_names_the_missing_package(plane_with, action, prefix):
     with pytest.raises(ApproverError, match="awscrt"):

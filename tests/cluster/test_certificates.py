@@ -190,7 +190,7 @@ def test_root_signature_verifies_for_ecdsa_but_not_for_an_unsupported_key_type(p
     read = reading.read_certificate(pem(encoded), "x")
 
     assert (read.key.is_strong, read.key.verifies(read)) == (is_strong, is_strong)
-    assert (read.key.words, read.key.rsa_bits) == (kind, None)
+    assert (read.key.label, read.key.rsa_bits) == (kind, None)
     assert not read.key.verifies(replace(read, signature=b"\x30\x00"))
 
 

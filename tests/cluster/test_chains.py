@@ -44,7 +44,7 @@ from tests.cluster.certificate_builders import (
     rsa_info,
     trust_in,
 )
-from tests.cluster.faulty_certificates import failed_checks, made, swapped
+from tests.cluster.faulty_certificates import failed_checks, faulty_cases, swapped
 from tests.cluster.published_certificates import (
     real_certificates,
 )
@@ -62,7 +62,7 @@ def stops(*arguments):
     return {finding.check_id for finding in findings if finding.verdict is Verdict.STOP}
 
 
-def words(findings, check_id):
+def messages_of(findings, check_id):
     return " ".join(str(finding.words) for finding in findings if finding.check_id == check_id)
 
 
@@ -77,7 +77,7 @@ def test_unknown_root_causes_a_stop_that_asks_for_an_independent_fingerprint_che
     digits = fingerprint(good.manufacturer_root).hex()
 
     assert failed_checks(findings) == {"C4": Verdict.STOP}
-    message = words(findings, "C4")
+    message = messages_of(findings, "C4")
     assert f"file'sSHA-256fingerprintis{digits}.Compareit" in message.replace(" ", "")
     assert "Do not get that fingerprint through the same channel as the file" in message
 
@@ -140,14 +140,14 @@ def test_unmodified_certificate_sets_pass_all_checks(shape):
 
 @pytest.mark.long
 @pytest.mark.parametrize("shape", SHAPES, ids=["hsm1", "hsm2m"])
-@cases(("checks", "expected", "changes", "verdict"), made())
+@cases(("checks", "expected", "changes", "verdict"), faulty_cases())
 def test_single_fault_fails_exactly_the_expected_checks(
     checks, expected, changes, verdict, shape
 ):
     findings = judged(hsm_certificates(shape, **changes))
 
     assert worst_verdict(findings) is verdict
-    assert expected in words(findings, checks.split()[0])
+    assert expected in messages_of(findings, checks.split()[0])
     assert {*failed_checks(findings)} == {*checks.split()}
 
 
@@ -164,7 +164,7 @@ def test_misplaced_certificates_are_detected_and_named(spoiled, check_id, expect
     findings = judged(spoiled)
 
     assert failed_checks(findings)[check_id] is Verdict.STOP
-    assert expected in words(findings, check_id)
+    assert expected in messages_of(findings, check_id)
 
 
 # --- deceptive certificates ---

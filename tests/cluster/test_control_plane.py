@@ -37,7 +37,7 @@ from approver_gui.errors import (
 )
 from tests.cluster import certificate_builders
 from tests.cluster.aws_stand_in import (
-    ACTS,
+    ACTIONS,
     ANCHOR,
     CHANGES,
     CLUSTER,
@@ -154,13 +154,13 @@ ASKED = {
 }
 
 
-@pytest.mark.parametrize("act", CHANGES)
-def test_each_cluster_change_sends_exactly_the_expected_aws_request(aws, plane, act):
-    asked, response = ASKED[act]
+@pytest.mark.parametrize("action", CHANGES)
+def test_each_cluster_change_sends_exactly_the_expected_aws_request(aws, plane, action):
+    asked, response = ASKED[action]
     aws.will(answer(response))
-    result = CHANGES[act](plane)
-    assert [(request.action, request.asked) for request in aws.sent] == [(act, asked)]
-    assert act != "CreateHsm" or result == HsmDescription(HSM, "CREATE_IN_PROGRESS")
+    result = CHANGES[action](plane)
+    assert [(request.action, request.asked) for request in aws.sent] == [(action, asked)]
+    assert action != "CreateHsm" or result == HsmDescription(HSM, "CREATE_IN_PROGRESS")
 
 
 # Responses
@@ -241,7 +241,7 @@ def test_response_with_oversized_or_missing_fields_is_rejected(aws, plane, other
 
 
 @pytest.mark.parametrize(
-    ("act", "code", "meant"),
+    ("action", "code", "meant"),
     [
         (
             "DescribeClusters",
@@ -264,19 +264,19 @@ def test_response_with_oversized_or_missing_fields_is_rejected(aws, plane, other
     ],
 )
 def test_aws_error_maps_to_refusal_code_with_escaped_message(
-    aws, plane, act, code, meant, monkeypatch
+    aws, plane, action, code, meant, monkeypatch
 ):
     monkeypatch.setenv("AWS_MAX_ATTEMPTS", "5")
     status = 500 if "Internal" in code else 400  # AWS also documents this as a rejection
     aws.will(denial(code, "Cluster is in state ACTIVE \u202e\x1b[2J.", status))
 
-    refusal = refusal_of(lambda: ACTS[act](plane))
+    refusal = refusal_of(lambda: ACTIONS[action](plane))
 
     assert refusal.code == meant
     assert "Cluster is in state ACTIVE \\u{202e}\\u{1b}[2J." in str(refusal.detail)
     assert code in str(refusal.detail)
     assert refusal.sentence == "Cluster is in state ACTIVE \\u{202e}\\u{1b}[2J."
-    assert aws.actions == [act]
+    assert aws.actions == [action]
 
 
 def test_throttled_read_is_retried_a_limited_number_of_times(aws, plane):
@@ -335,7 +335,7 @@ UNREADABLE = [
 
 
 @pytest.mark.parametrize(
-    ("act", "reply", "words"),
+    ("action", "reply", "message"),
     [
         *((action, hang_up, "no complete response.* Check") for action in CHANGES),
         ("InitializeCluster", cut_off, "no complete response.* Check"),
@@ -349,12 +349,12 @@ UNREADABLE = [
     ],
 )
 def test_outcome_of_a_cluster_change_is_unknown_if_the_aws_response_is_incomplete(
-    aws, plane, act, reply, words
+    aws, plane, action, reply, message
 ):
     aws.will(reply)
-    with pytest.raises(HsmOutcomeUnknownError, match=words):
-        CHANGES[act](plane)
-    assert aws.actions == [act]
+    with pytest.raises(HsmOutcomeUnknownError, match=message):
+        CHANGES[action](plane)
+    assert aws.actions == [action]
 
 
 @pytest.mark.parametrize("body", UNREADABLE, ids=range(len(UNREADABLE)))
@@ -385,9 +385,9 @@ def at_a_closed_port(_url: str) -> AwsControlPlane:
         return plane_at(f"http://127.0.0.1:{closed.getsockname()[1]}")
 
 
-@pytest.mark.parametrize("act", ["DescribeClusters", "DeleteHsm"])
+@pytest.mark.parametrize("action", ["DescribeClusters", "DeleteHsm"])
 @pytest.mark.parametrize(
-    ("plane_for", "words"),
+    ("plane_for", "message"),
     [
         (at_a_closed_port, "cannot be reached"),
         (
@@ -407,10 +407,10 @@ def at_a_closed_port(_url: str) -> AwsControlPlane:
     ids=["closed port", "no region", "another region", "no profile", "no credentials"],
 )
 def test_connection_or_configuration_error_is_explained_before_anything_is_sent(
-    aws, act, plane_for, words
+    aws, action, plane_for, message
 ):
-    with pytest.raises(HsmUnreachableError, match=words):
-        ACTS[act](plane_for(aws.url))
+    with pytest.raises(HsmUnreachableError, match=message):
+        ACTIONS[action](plane_for(aws.url))
     assert aws.sent == []
 
 
@@ -426,9 +426,9 @@ def test_errors_never_reveal_credentials_or_credential_process_output(
 ):
     shown = []
 
-    def fail(plane, act="DescribeClusters"):
+    def fail(plane, action="DescribeClusters"):
         with pytest.raises(ApproverError) as caught:
-            ACTS[act](plane)
+            ACTIONS[action](plane)
         cause = None if caught.value.__suppress_context__ else caught.value.__context__
         shown.append(f"{caught.value!r} {caught.value} {caught.value.__cause__!r} {cause!r}")
 
@@ -458,7 +458,7 @@ def test_missing_credential_process_is_reported_as_missing_credentials(
     monkeypatch.setenv("AWS_CONFIG_FILE", str(config))
     for action in ("DescribeClusters", "DeleteHsm"):
         with pytest.raises(ApproverError) as caught:
-            ACTS[action](AwsControlPlane(REGION, "p", environ={}, endpoint=aws.url))
+            ACTIONS[action](AwsControlPlane(REGION, "p", environ={}, endpoint=aws.url))
         assert "FileNotFoundError" in str(caught.value)
 
 
@@ -482,10 +482,10 @@ def impostor(aws, tmp_path):
     return aws.url.replace("http:", "https:")
 
 
-@pytest.mark.parametrize("act", ["DescribeClusters", "DeleteHsm"])
-def test_nothing_is_sent_to_server_with_untrusted_tls_certificate(aws, impostor, act):
+@pytest.mark.parametrize("action", ["DescribeClusters", "DeleteHsm"])
+def test_nothing_is_sent_to_server_with_untrusted_tls_certificate(aws, impostor, action):
     with pytest.raises(HsmUnreachableError, match="CERTIFICATE_VERIFY_FAILED"):
-        ACTS[act](plane_at(impostor))
+        ACTIONS[action](plane_at(impostor))
     assert aws.sent == []
 
 

@@ -26,11 +26,11 @@ def review_or_none(data, network):
 
 def signed_meaning(data, review):
     """Return everything that is signed, judged or returned to the wallet."""
-    kept = parse_psbt(data) if data.startswith(MAGIC) else None
-    if kept:  # Version 2 may omit the final sequence, which is the default (BIP 370).
-        inputs = [{b"\x10": b"\xff" * 4, **fields} for fields in kept.input_fields]
-        kept = replace(kept, input_fields=inputs)
-    return review.digests, review.transfers, review.fee, review.change, kept
+    stored = parse_psbt(data) if data.startswith(MAGIC) else None
+    if stored:  # Version 2 may omit the final sequence, which is the default (BIP 370).
+        inputs = [{b"\x10": b"\xff" * 4, **fields} for fields in stored.input_fields]
+        stored = replace(stored, input_fields=inputs)
+    return review.digests, review.transfers, review.fee, review.change, stored
 
 
 class ReviewObserver:

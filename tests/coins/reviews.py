@@ -21,7 +21,7 @@ def alarms(review):
     return sorted(f"{item.check_id} {item.mark}" for item in marked)
 
 
-def words(review, check_id):
+def messages_of(review, check_id):
     return " ".join(str(item.words) for item in review.findings if item.check_id == check_id)
 
 

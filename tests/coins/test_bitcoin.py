@@ -16,10 +16,10 @@ from tests.coins.reviews import (
     alarms,
     headline,
     in_groups,
+    messages_of,
     read,
     refusal,
     shown,
-    words,
 )
 from tests.coins.wallet import (
     COIN,
@@ -238,7 +238,7 @@ def test_three_script_types_of_one_key_count_as_one_wallet():
 def test_input_of_another_key_is_a_warning_and_its_script_is_not_change():
     result = review([(COIN // 4, OTHER.p2wpkh), OURS], [(COIN + 24_999_000, OTHER.p2wpkh)])
     assert (alarms(result), result.change, len(result.digests)) == (["X6 doubt"], 0, 1)
-    assert "Inputs worth 0.25 BTC belong to other keys" in words(result, "X6")
+    assert "Inputs worth 0.25 BTC belong to other keys" in messages_of(result, "X6")
 
 
 # --- X3: amounts ---
@@ -413,7 +413,7 @@ def test_data_output_is_a_warning_and_is_shown_in_full():
     script = b"\x6a" + sized(b"x" * 75)
     result = review([OURS], [*PAYMENT, (0, script)])
     assert alarms(result) == ["X8 doubt"]
-    assert words(result, "X8").startswith("Output 2 carries only data")
+    assert messages_of(result, "X8").startswith("Output 2 carries only data")
     assert f"2 | {script.hex()} | 0 BTC" in shown(result.preview)
 
 
@@ -441,7 +441,7 @@ def test_paying_even_one_satoshi_to_a_script_without_an_address_is_a_stop(script
 def test_repeated_findings_are_summarised_after_the_first_few():
     result = review([OURS], [*PAYMENT, *[(1, b"\x51")] * 8])
     assert alarms(result) == ["X8 stop"] * 6
-    assert words(result, "X8").endswith("More findings like these: 3.")
+    assert messages_of(result, "X8").endswith("More findings like these: 3.")
 
 
 @pytest.mark.parametrize(("network", "start"), [("test", "tb1q"), ("regtest", "bcrt1q")])
@@ -468,7 +468,9 @@ def test_look_alike_of_the_keys_own_address_is_a_stop(source):
     assert (fake[:8], fake[-6:], fake == real) == (real[:8], real[-6:], False)
     result = review([source], [(COIN - 1000, look_alike(OWN.p2wpkh))])
     assert alarms(result) == ["X13 stop"]
-    assert words(result, "X13").startswith(f"The address {fake} begins and ends like {real},")
+    assert messages_of(result, "X13").startswith(
+        f"The address {fake} begins and ends like {real},"
+    )
 
 
 def test_every_address_that_resembles_another_payee_is_marked_in_its_row():

@@ -10,7 +10,7 @@ import pytest
 from approver_gui.coins.transactions import finish_transaction
 from tests.coins.mutations import mutate_bytes
 from tests.coins.review_checks import assert_handled
-from tests.coins.reviews import BITCOIN, alarms, read, refusal, shown, words
+from tests.coins.reviews import BITCOIN, alarms, messages_of, read, refusal, shown
 from tests.coins.wallet import KEY, bitcoin_payment
 
 PSBT = bitcoin_payment(inputs=2)
@@ -54,7 +54,7 @@ def test_other_fields_are_shown_as_not_signed():
 def test_different_fee_in_the_response_is_a_warning(fee):
     result = read(FUNDED.replace("0.00003000", fee).encode(), BITCOIN)
     assert (alarms(result), result.fee) == (["X7 doubt"], 3000)
-    assert "pays a fee of 0.00003 BTC" in words(result, "X7")
+    assert "pays a fee of 0.00003 BTC" in messages_of(result, "X7")
 
 
 @pytest.mark.parametrize(

@@ -12,10 +12,10 @@ from tests.coins.reviews import (
     alarms,
     headline,
     in_groups,
+    messages_of,
     read,
     refusal,
     shown,
-    words,
 )
 from tests.coins.wallet import (
     ETHER,
@@ -233,7 +233,7 @@ def test_largest_possible_fee_is_shown_in_full():
 )
 def test_chain_id_must_match_the_requested_network(build, chain, network, expected, text):
     result = read(build(chain=chain), network)
-    assert (alarms(result), text in words(result, "X9")) == (expected, True)
+    assert (alarms(result), text in messages_of(result, "X9")) == (expected, True)
     assert ("ETH" in headline(result)) == (chain in (1, 11155111))
 
 
@@ -257,7 +257,7 @@ def test_legacy_transaction_without_a_chain_id_is_refused():
 )
 def test_payment_that_would_lose_the_funds_is_a_stop(call, to, value, data, text):
     result = call(to, value, data)
-    assert (alarms(result), text in words(result, "X8")) == (["X8 stop"], True)
+    assert (alarms(result), text in messages_of(result, "X8")) == (["X8 stop"], True)
 
 
 def test_zero_payment_to_the_zero_address_causes_no_warning(call):
@@ -320,7 +320,7 @@ def test_malformed_erc20_call_is_a_stop(call, function, value, change):
 
 def test_unknown_token_is_a_warning_and_is_counted_in_base_units(call):
     result = call(PAYEE, 0, call_data(TRANSFER, OWN, 1_000_000))
-    assert (alarms(result), TO in words(result, "X10")) == (["X10 doubt"], True)
+    assert (alarms(result), TO in messages_of(result, "X10")) == (["X10 doubt"], True)
     assert headline(result).startswith(f"Pay 1,000,000 base units of the token {TO} to")
 
 
@@ -333,7 +333,10 @@ def test_token_is_known_only_on_its_own_chain():
 @pytest.mark.parametrize("data", [b"\0", b"\xa9\x05\x9c", call_data("12345678", 1)])
 def test_unknown_call_is_a_warning_and_shows_its_selector_and_amount(call, data):
     result, name = call(PAYEE, ETHER, data), f"0x{data[:4].hex()}"
-    assert (alarms(result), f"{name} at {TO}" in words(result, "X10")) == (["X10 doubt"], True)
+    assert (alarms(result), f"{name} at {TO}" in messages_of(result, "X10")) == (
+        ["X10 doubt"],
+        True,
+    )
     assert headline(result) == f"Call {name} at {in_groups(TO)} and pay it 1 ETH"
     assert f"0x{data.hex()}\n" in shown(result.preview)
 
@@ -381,7 +384,7 @@ def test_allowance_of_zero_is_a_warning_if_the_contract_is_unknown(call):
 def test_delegation_causes_a_warning_that_names_the_delegate_contract():
     data = unsigned_transaction(4, authorizationList=[[0, PAYEE, 3, 1, 10, 11]])
     result = read(data, ETHEREUM)
-    assert (alarms(result), TO in words(result, "X12")) == (["X12 doubt"], True)
+    assert (alarms(result), TO in messages_of(result, "X12")) == (["X12 doubt"], True)
     assert f"{TO} | 0 | 3 | 1 | 0xa | 0xb" in shown(result.preview)
 
 
@@ -402,7 +405,7 @@ def test_delegation_of_the_keys_own_account_is_refused():
 def test_look_alike_of_a_familiar_address_is_a_stop(call, to, value, data, imitated):
     result = call(to, value, data)
     assert "X13 stop" in alarms(result)
-    assert f"begins and ends like {imitated}," in words(result, "X13")
+    assert f"begins and ends like {imitated}," in messages_of(result, "X13")
 
 
 def test_look_alike_of_the_safe_is_a_stop():

@@ -5,7 +5,7 @@ import pytest
 
 from approver_gui.coins.ethereum_transaction import ZERO_ADDRESS, checksum_address
 from approver_gui.coins.networks import BUILT_IN_CHAIN_IDS, AssetNames, EthereumNetwork
-from tests.coins.reviews import ETHEREUM, alarms, headline, read, refusal, words
+from tests.coins.reviews import ETHEREUM, alarms, headline, messages_of, read, refusal
 from tests.coins.wallet import (
     ETHER,
     PAYEE,
@@ -44,7 +44,10 @@ def test_token_addresses_have_valid_checksums(chain):
 def test_payment_names_the_chain_and_its_coin(chain):
     name, coin, _ = CHAINS[chain]
     result = review(chain)
-    assert (alarms(result), words(result, "X9")) == ([], f"The signature works only on {name}.")
+    assert (alarms(result), messages_of(result, "X9")) == (
+        [],
+        f"The signature works only on {name}.",
+    )
     assert headline(result).startswith(f"Pay 1 {coin} to")
 
 
@@ -75,7 +78,7 @@ def test_fee_limits_depend_on_the_coin(chain, coins, expected):
 
 
 def test_data_fee_is_mentioned_only_on_chains_that_charge_it():
-    assert [it for it in CHAINS if "data fee" in words(review(it), "X7")] == [10, 8453]
+    assert [it for it in CHAINS if "data fee" in messages_of(review(it), "X7")] == [10, 8453]
 
 
 def test_wrapping_ether_is_not_a_lost_payment():
@@ -89,7 +92,7 @@ def test_wrapping_ether_is_not_a_lost_payment():
 def test_authorisation_for_the_zero_address_clears_a_delegation():
     clearing = [1, ZERO_ADDRESS, 3, 1, 10, 11]
     result = read(unsigned_transaction(4, authorizationList=[clearing]), ETHEREUM)
-    assert (alarms(result), "clears" in words(result, "X12")) == ([], True)
+    assert (alarms(result), "clears" in messages_of(result, "X12")) == ([], True)
     assert [use.address for use in result.preview.transaction.addresses] == [
         checksum_address(bytes.fromhex(PAYEE[2:]))
     ]

@@ -10,7 +10,7 @@ from approver_gui.coins.transactions import read_transaction
 from tests.coins.batches import CALL_ONLY, batch, multi_send, packed, transfer
 from tests.coins.mutations import mutate_bytes
 from tests.coins.review_checks import ReviewObserver, assert_handled
-from tests.coins.reviews import ETHEREUM, alarms, headline, read, shown, words
+from tests.coins.reviews import ETHEREUM, alarms, headline, messages_of, read, shown
 from tests.coins.wallet import (
     ETHER,
     KEY,
@@ -144,7 +144,7 @@ MALFORMED = [
 def test_malformed_batch_is_a_stop_that_names_the_cause(data, cause):
     result = review(delegating(data))
     assert (alarms(result), result.transfers) == (["X12 stop"], ())
-    assert cause in words(result, "X12")
+    assert cause in messages_of(result, "X12")
 
 
 @pytest.mark.parametrize(
@@ -181,12 +181,12 @@ def test_gas_refund_of_a_batch_is_a_stop():
 def test_value_of_the_delegatecall_is_not_a_payment():
     result = review(batch(*PAYMENTS, value=ETHER))
     assert (alarms(result), len(result.transfers)) == ([], 2)
-    assert "value of 1 ETH is not paid" in words(result, "X12")
+    assert "value of 1 ETH is not paid" in messages_of(result, "X12")
 
 
 def test_zero_address_means_the_safe_from_version_1_5():
     call = (NOBODY, 0, call_data("610b5925", FIRST))
-    assert f"enables the module {FIRST}" in words(review(batch(call, to=NEWEST)), "X12")
+    assert f"enables the module {FIRST}" in messages_of(review(batch(call, to=NEWEST)), "X12")
     assert alarms(review(batch(call))) == ["X10 doubt"]
 
 
@@ -254,10 +254,12 @@ def test_damaged_batch_is_a_stop_or_is_decoded_exactly(dice, cases):
 )
 def test_change_of_a_module_or_setting_shows_its_address(data, row):
     result = review(safe_transaction(SAFE, 0, data))
-    assert (alarms(result), FIRST in words(result, "X12")) == (["X12 stop"], True)
+    assert (alarms(result), FIRST in messages_of(result, "X12")) == (["X12 stop"], True)
     elsewhere = review(safe_transaction(UNKNOWN, 0, data))
     assert all(f"\n{row} | {FIRST}\n" in shown(it.preview) for it in (result, elsewhere))
-    assert "cannot be shown" in words(review(safe_transaction(SAFE, 0, data + b"\0")), "X12")
+    assert "cannot be shown" in messages_of(
+        review(safe_transaction(SAFE, 0, data + b"\0")), "X12"
+    )
 
 
 @pytest.mark.parametrize("wrap", [ethereum_payment, safe_transaction])
@@ -273,7 +275,7 @@ def test_approve_hash_is_a_stop_that_shows_the_hash(wrap, to):
 def test_approve_at_an_unknown_contract_may_hand_over_an_nft(number):
     result = review(ethereum_payment(UNKNOWN, 0, call_data("095ea7b3", FIRST, number)))
     assert alarms(result) == ["X10 doubt", "X11 doubt"]
-    assert f"{FIRST} can take NFT number {number}" in words(result, "X11")
+    assert f"{FIRST} can take NFT number {number}" in messages_of(result, "X11")
     assert "Revoke" not in headline(result)
 
 

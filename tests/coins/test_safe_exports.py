@@ -7,7 +7,7 @@ import pytest
 
 from approver_gui.coins.transactions import finish_transaction
 from approver_gui.coins.typed_data import hash_typed_data
-from tests.coins.reviews import ETHEREUM, alarms, headline, read, refusal, shown, words
+from tests.coins.reviews import ETHEREUM, alarms, headline, messages_of, read, refusal, shown
 from tests.coins.safe_exports import a_pending_export, export_file
 from tests.coins.wallet import KEY, PAYEE, SAFE, safe_transaction
 
@@ -33,7 +33,7 @@ def test_service_transaction_is_reviewed_like_its_typed_data(chain, wrap):
     expected = read(safe_transaction(chain=chain), network)
     assert (result.digests, alarms(result)) == (expected.digests, alarms(expected))
     assert shown(result.preview) == shown(expected.preview)
-    assert "safeTxHash in the file matches" in words(result, "X2")
+    assert "safeTxHash in the file matches" in messages_of(result, "X2")
 
 
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
@@ -75,7 +75,7 @@ def test_changed_field_does_not_match_the_hash(change):
 
 def test_hash_for_another_chain_is_a_stop_that_names_the_chain():
     result = read(export_file(a_pending_export(8453)), ETHEREUM)
-    assert (alarms(result), "is for Base" in words(result, "X9")) == (["X9 stop"], True)
+    assert (alarms(result), "is for Base" in messages_of(result, "X9")) == (["X9 stop"], True)
 
 
 def test_hash_without_a_chain_is_a_stop():
@@ -85,17 +85,17 @@ def test_hash_without_a_chain_is_a_stop():
     result = read(
         export_file(a_pending_export() | {"safeTxHash": f"0x{digest.hex()}"}), ETHEREUM
     )
-    assert (alarms(result), "every chain" in words(result, "X9")) == (["X9 stop"], True)
+    assert (alarms(result), "every chain" in messages_of(result, "X9")) == (["X9 stop"], True)
 
 
 def test_unsigned_content_is_reported_and_not_shown():
     document = a_pending_export() | {"dataDecoded": {"method": "harmless" * 10_000}}
     result = read(export_file(page(EXECUTED, document)), ETHEREUM)
     assert "harmless" not in shown(result.preview) + headline(result)
-    assert "not shown or checked" in words(result, "X2")
-    assert "Other entries: 1" in words(result, "X2")
-    assert "already executed" not in words(result, "X2")
-    assert "already executed" in words(read(export_file(EXECUTED), ETHEREUM), "X2")
+    assert "not shown or checked" in messages_of(result, "X2")
+    assert "Other entries: 1" in messages_of(result, "X2")
+    assert "already executed" not in messages_of(result, "X2")
+    assert "already executed" in messages_of(read(export_file(EXECUTED), ETHEREUM), "X2")
 
 
 def test_call_data_above_the_limit_is_refused():

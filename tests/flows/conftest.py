@@ -3,9 +3,9 @@
 
 import pytest
 
-from tests.flows.harness import Harness
+from tests.flows.harness import ApproverHarness
 
 
 @pytest.fixture
 def approver(tmp_path):
-    return Harness(tmp_path)
+    return ApproverHarness(tmp_path)

@@ -13,10 +13,10 @@ class EntryFeeder:
     def __init__(self, summary):
         self.summary, self.count = summary, 0
 
-    def add(self, act, **facts):
+    def add(self, event, **facts):
         self.count += 1
         time, seal = NOW + timedelta(seconds=self.count), f"{self.count:012x}".ljust(64, "f")
-        entry = Entry(self.count, time, act, facts, "", seal)
-        if act in self.summary.ACTS:
+        entry = Entry(self.count, time, event, facts, "", seal)
+        if event in self.summary.EVENTS:
             self.summary.add(entry)
         return entry

@@ -110,11 +110,11 @@ class Journalled:
         assert examination.holds
         return examination.entries
 
-    def acts(self) -> list[str]:
+    def event_names(self) -> list[str]:
         return [entry.event for entry in self.entries()][1:]
 
 
-class Harness(Journalled):
+class ApproverHarness(Journalled):
     """An approver's computer with the key user1 and an empty USB drive."""
 
     def __init__(self, folder: Path) -> None:

@@ -3,7 +3,7 @@
 
 from pathlib import Path
 
-from approver_gui.flows.files import Drive
+from approver_gui.flows.user_files import Drive
 
 MOUNTINFO = """\
 22 1 8:1 / / rw,relatime shared:1 - ext4 /dev/sda1 rw

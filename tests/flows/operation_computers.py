@@ -13,7 +13,7 @@ from approver_gui.flows.approving.flow import ApproverFlow
 from approver_gui.flows.approving.inbox.receipt_matching import match_receipt, record_match
 from approver_gui.flows.approving.states import TokenSigned
 from approver_gui.flows.ceremony.coordinator import CoordinatorFlow
-from approver_gui.flows.ceremony.returned_files import Delivery, ReturnedFile, add_returned
+from approver_gui.flows.ceremony.reply_delivery import Delivery, ReturnedFile, add_returned
 from approver_gui.flows.ceremony.reviews.requests import RequestStore, ReviewRequests
 from approver_gui.flows.ceremony.session import CeremonySession
 from approver_gui.flows.exchange.watched_folder import FileKinds, WatchedFolder
@@ -128,9 +128,9 @@ class CoordinatorComputer(CoordinatorHarness):
         self.inbox.mkdir()
         self._numbers = count()
         super().__init__(self.home)
-        roster = self.keeper.roster
+        roster = self.roster_store.roster
         policy = replace(roster.policy, rejection_blocks=rejection_blocks)
-        self.keeper.roster = replace(roster, policy=policy)
+        self.roster_store.roster = replace(roster, policy=policy)
         self.instances: list[CoordinatorInstance] = []
         self.start_instance()
 
@@ -145,7 +145,7 @@ class CoordinatorComputer(CoordinatorHarness):
     def start_instance(self) -> None:
         journal = Journal(self.journal.path, self.clock)
         self.flow = CoordinatorFlow(
-            CeremonySession(self._connect, journal, self.clock, self.keeper)
+            CeremonySession(self._connect, journal, self.clock, self.roster_store)
         )
         reviews = ReviewRequests(RequestStore(self.home / "open-requests"), journal, self.clock)
         reviews.start_up()
@@ -162,7 +162,7 @@ class CoordinatorComputer(CoordinatorHarness):
 
     def poll(self, instance: CoordinatorInstance) -> Delivery:
         """Scan the inbox once, and add the files that the scan reports."""
-        files = [ReturnedFile(*file) for file in instance.watched.look()]
+        files = [ReturnedFile(*file) for file in instance.watched.scan()]
         return add_returned(instance.flow, files, instance.reviews)
 
     def read_inbox(self, instance: CoordinatorInstance) -> list[str]:

@@ -9,22 +9,24 @@ from tests.flows.cluster_harness import CoordinatorHarness
 
 
 class Registry(CoordinatorHarness):
-    def setting(self, *, is_embedded: bool = False) -> ReportContext:
+    def report_context(self, *, is_embedded: bool = False) -> ReportContext:
         entries = self.entries()
         return ReportContext(
             cluster="cluster-abc",
             is_embedded=is_embedded,
-            roster=self.keeper.roster,
+            roster=self.roster_store.roster,
             entries=entries,
             last_seal=entries[-1].seal,
             made_at=self.clock(),
         )
 
-    def report(self, ident: str) -> Report:
+    def report(self, ceremony_id: str) -> Report:
         (match,) = (
-            ceremony for ceremony in self.flow.session.state.ceremonies if ceremony.id == ident
+            ceremony
+            for ceremony in self.flow.session.state.ceremonies
+            if ceremony.id == ceremony_id
         )
-        return report_of_ceremony(match, self.setting())
+        return report_of_ceremony(match, self.report_context())
 
     def signed(self) -> Ceremony:
         self.log_in()
@@ -34,7 +36,7 @@ class Registry(CoordinatorHarness):
         return state.ceremonies[-1]
 
 
-def made(ceremony: Ceremony) -> SignatureEncodings:
+def signature_of(ceremony: Ceremony) -> SignatureEncodings:
     assert isinstance(ceremony.stage, Executed)
     assert ceremony.stage.receipt.forms is not None
     return ceremony.stage.receipt.forms

@@ -8,7 +8,7 @@ import pytest
 
 from approver_gui import settings
 from approver_gui.errors import ApproverError
-from approver_gui.flows.files import changing
+from approver_gui.flows.user_files import changing
 from approver_gui.journal import Journal, JournalEvent
 from approver_gui.keys.store import KeyStore, Protection, no_keyring
 from tests.builders import NOW

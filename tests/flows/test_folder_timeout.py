@@ -16,8 +16,8 @@ from approver_gui.flows.exchange.places import (
     destination_id,
     mark_destination,
 )
-from approver_gui.flows.files import read_file, write_file
 from approver_gui.flows.folder_timeout import SilentFolderError, in_folder, time_limit, watching
+from approver_gui.flows.user_files import read_file, write_file
 
 
 def test_error_of_job_is_raised_in_caller(tmp_path):

@@ -17,7 +17,7 @@ from live.first_process import Questions
 from live.sticks import StickError
 
 from approver_gui.errors import FileAccessError
-from approver_gui.flows.files import eject_drive, write_file
+from approver_gui.flows.user_files import eject_drive, write_file
 
 PATIENCE_MS = 30_000
 
@@ -26,20 +26,20 @@ class FakeDrives:
     """Fakes the root-only drive operations by changing a folder's mode."""
 
     def __init__(self) -> None:
-        self.trouble = ""
+        self.error = ""
         self.released: list[Path] = []
 
-    def look(self) -> None:
+    def scan(self) -> None:
         pass
 
     def open_for_writing(self, folder: Path) -> None:
-        if self.trouble:
-            raise StickError(self.trouble)
+        if self.error:
+            raise StickError(self.error)
         folder.chmod(0o700)
 
     def release(self, path: Path) -> None:
-        if self.trouble:
-            raise StickError(self.trouble)
+        if self.error:
+            raise StickError(self.error)
         self.released.append(path)
 
 
@@ -73,7 +73,7 @@ def locked(tmp_path: Path) -> Path:
 def test_read_only_folder_is_made_writable_or_error_is_explained(
     first_process, sticks, locked, fault
 ):
-    sticks.trouble = fault
+    sticks.error = fault
     expectation = (
         pytest.raises(FileAccessError, match="write-protected") if fault else nullcontext()
     )
@@ -84,7 +84,7 @@ def test_read_only_folder_is_made_writable_or_error_is_explained(
 
 @pytest.mark.skipif(os.geteuid() == 0, reason="root may write everywhere")
 def test_folder_outside_any_drive_is_not_reported_as_removed(first_process, sticks, locked):
-    sticks.trouble = "absent"
+    sticks.error = "absent"
     with pytest.raises(FileAccessError, match="is not on a USB drive"):
         write_file(locked / "a.json", b"{}")
 
@@ -104,7 +104,7 @@ def test_init_process_answers_a_program_until_it_exits(sticks, tmp_path, monkeyp
     questions = Questions(sticks, tmp_path / "run", os.getuid())
     monkeypatch.setenv("APPROVER_LIVE", str(tmp_path / "run"))
     script = (
-        "import pathlib, sys; from approver_gui.flows.files import eject_drive;"
+        "import pathlib, sys; from approver_gui.flows.user_files import eject_drive;"
         "eject_drive(pathlib.Path(sys.argv[1]))"
     )
     root = Path(__file__).parents[2]
@@ -125,6 +125,6 @@ def test_init_process_answers_a_program_until_it_exits(sticks, tmp_path, monkeyp
 def test_failure_to_release_usb_drive_is_explained(
     first_process, sticks, fault, message, tmp_path
 ):
-    sticks.trouble = fault
+    sticks.error = fault
     with pytest.raises(FileAccessError, match=message):
         eject_drive(tmp_path)

@@ -7,7 +7,7 @@ from approver_gui.errors import FileAccessError
 from approver_gui.flows.ceremony.batch import files_in
 from approver_gui.flows.cluster.cluster_identity import KnownClusters
 from approver_gui.flows.evidence.past_rosters import journal_files
-from approver_gui.flows.files import is_directory, is_regular_file, path_exists
+from approver_gui.flows.user_files import is_directory, is_regular_file, path_exists
 
 pytestmark = pytest.mark.linux_only("creating links needs privileges on Windows")
 
@@ -15,7 +15,7 @@ CHECKS = (path_exists, is_regular_file, is_directory)
 READERS = {
     **{check.__name__: check for check in CHECKS},
     "batch": lambda path: files_in([path.parent]),
-    "known clusters": lambda path: KnownClusters(path).faces(),
+    "known clusters": lambda path: KnownClusters(path).all(),
     "journals": journal_files,
 }
 

@@ -11,7 +11,7 @@ from approver_gui.signing import rsa_key
 from approver_gui.signing.token_file import Approval, ServiceToken, with_signatures
 from approver_gui.tokens.codec import digests, dump, parse
 from approver_gui.tokens.operation_file import dump as dump_sheet
-from approver_gui.tokens.sheet import SignedOperationRequest
+from approver_gui.tokens.sheet import SheetFile
 
 
 @cache
@@ -34,7 +34,7 @@ def approved(file: bytes, *names: str, role: str | None = "crypto-user") -> byte
     return dump(token)
 
 
-def approved_sheet(sheet: SignedOperationRequest, *names: str) -> bytes:
+def approved_sheet(sheet: SheetFile, *names: str) -> bytes:
     """Return a sheet file signed by each of these users."""
     return dump_sheet(sheet.signed(*(signature_of(key_of(name), sheet) for name in names)))
 

@@ -122,9 +122,9 @@ class Tool:
 
     # --- Commands ---
 
-    def note(self, what, words):
+    def note(self, what, message):
         with self._log.open("a") as log:
-            log.write(f"{what} {words}\n")
+            log.write(f"{what} {message}\n")
 
     def fall_silent(self):
         if self._bell:
@@ -186,46 +186,46 @@ class Tool:
         if fault == "no-prompt":
             self.fall_silent()
 
-    def _data(self, words, fault):
-        self._ask(words, fault)
+    def _data(self, message, fault):
+        self._ask(message, fault)
         odd = {
             "odd-data": {"something": "else"},
             "refuses": "Quorum Failed",
             "session-lost": "The connection to the cluster was lost",
             "session-over": "Session expired",
         }
-        return odd.get(fault) or self._good_data(words, fault)
+        return odd.get(fault) or self._good_data(message, fault)
 
-    def _ask(self, words, fault):
-        if words[0] == "login" or words[1] in ("create", "activate", "change-mfa"):
+    def _ask(self, message, fault):
+        if message[0] == "login" or message[1] in ("create", "activate", "change-mfa"):
             if fault == "die-at-password":
                 self.show("Enter password:")
                 os._exit(1)
             self._password("Enter password:")
             if fault == "same-question":
                 self._password("Enter password:")
-            if words[0] != "login":
+            if message[0] != "login":
                 self._password("Confirm password:")
-        if "mfa-token-sign" in words and fault != "no-mfa":
-            Path(_after("--token", words)).write_bytes(TOKEN)
+        if "mfa-token-sign" in message and fault != "no-mfa":
+            Path(_after("--token", message)).write_bytes(TOKEN)
             path = self.line("Enter signed token file path (press enter if same as --token):")
             self.note("told", path)
             self.note("read", Path(path).read_text())
 
-    def _good_data(self, words, fault):
-        match words[:2]:
+    def _good_data(self, message, fault):
+        match message[:2]:
             case ["login", _] | ["user", "create" | "delete"]:
                 return {
-                    "username": _after("--username", words),
-                    "role": _after("--role", words),
+                    "username": _after("--username", message),
+                    "role": _after("--role", message),
                 }
             case ["quorum", _]:
-                path = Path(_after("--token", words))
+                path = Path(_after("--token", message))
                 if fault != "no-file":
                     path.write_bytes(TOKEN)
                 return {"path": str(path)}
             case ["crypto", "sign"]:
-                path = Path(_after("--data-path", words))
+                path = Path(_after("--data-path", message))
                 self.note("read", path.read_text())
                 if fault == "locks-the-folder":
                     (path.parent / f"{path.name}.folder").mkdir()

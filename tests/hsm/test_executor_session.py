@@ -214,7 +214,7 @@ def test_missing_ssh_is_explained(tmp_path):
     ("code", "hint"),
     [
         ("E5", "valid until its session ends"),
-        (Refusal.TOO_FEW, str(Refusal.TOO_FEW.act)),
+        (Refusal.TOO_FEW, str(Refusal.TOO_FEW.advice)),
         ("new", "journal"),
     ],
 )

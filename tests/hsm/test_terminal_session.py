@@ -97,7 +97,7 @@ CUT = b'login\r\n{"error_code": 0, "data": "a\r\n' + PROMPT
 
 
 @pytest.mark.parametrize(
-    ("parts", "error", "words"),
+    ("parts", "error", "message"),
     [
         ((b"login\r\nEnter password:\r\n",) * 2, BrokenSessionError, "same question again"),
         (
@@ -109,8 +109,8 @@ CUT = b'login\r\n{"error_code": 0, "data": "a\r\n' + PROMPT
         ((b'login\r\n{"error_code": 0, "data": nonsense}',), UnexpectedAnswerError, "not JSON"),
     ],
 )
-def test_unexpected_output_ends_session(parts, error, words):
-    with pytest.raises(error, match=words):
+def test_unexpected_output_ends_session(parts, error, message):
+    with pytest.raises(error, match=message):
         exchange(ScriptedTerminal(PROMPT, *parts))
 
 
@@ -296,8 +296,8 @@ class Replayed:
         talk.wait_for_prompt(FAR_S)
         for line, answer in self.answers:
             typed = CommandInput(line, secrets=SECRETS, paths=FILES)
-            heard = talk.exchange(typed, lambda _slot: "file")
-            assert {"error_code": heard.error_code, "data": heard.data} == answer
+            event = talk.exchange(typed, lambda _slot: "file")
+            assert {"error_code": event.error_code, "data": event.data} == answer
         assert talk.end_reason is None
         assert tool.typed.decode().split("\r") == [*self.typed, ""]
 

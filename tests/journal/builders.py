@@ -37,12 +37,12 @@ def a_long_journal(path: Path, name: Callable[[int], str]) -> list[Entry]:
     return entries
 
 
-def acts(path: Path) -> list[str]:
+def event_names(path: Path) -> list[str]:
     return [entry.event for entry in examine(path).entries]
 
 
-def words_of_breaks(path: Path) -> list[str]:
-    return [str(flaw.words) for flaw in examine(path).breaks]
+def break_messages(path: Path) -> list[str]:
+    return [str(flaw.message) for flaw in examine(path).breaks]
 
 
 A_LINE = line_of(

@@ -6,13 +6,13 @@ from datetime import timedelta
 
 import pytest
 
-from approver_gui.files import make_backup_copy
+from approver_gui.filesystem import make_backup_copy
 from approver_gui.journal import Journal, archives_of, history_gap
 from tests.journal.builders import NOW, clock
 
 
 class SignedFiles:
-    ACTS = ("token_signed",)
+    EVENTS = ("token_signed",)
 
     def __init__(self):
         self.entries = []

@@ -14,7 +14,7 @@ CERTIFICATES = {"purpose": Purpose.CERTIFICATES}
 
 
 class AllFacts:
-    ACTS = ("csr_signed", "operation_fixed", "review_requested", "token_signed")
+    EVENTS = ("csr_signed", "operation_fixed", "review_requested", "token_signed")
 
     def __init__(self):
         self.facts = []

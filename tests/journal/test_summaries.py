@@ -11,7 +11,7 @@ FIRST = ["0.json", "1.json", "2.json"]
 
 
 class SignedFiles:
-    ACTS = ("token_signed",)
+    EVENTS = ("token_signed",)
 
     def __init__(self):
         self.names = []

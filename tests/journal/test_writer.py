@@ -30,7 +30,15 @@ from approver_gui.journal import (
 )
 from approver_gui.journal.entry import line_of
 from approver_gui.text import say
-from tests.journal.builders import DIGEST, NOW, ROOT, a_journal, a_long_journal, acts, clock
+from tests.journal.builders import (
+    DIGEST,
+    NOW,
+    ROOT,
+    a_journal,
+    a_long_journal,
+    clock,
+    event_names,
+)
 from tests.kill_points import killed_at_every_step
 from tests.systems import has_mode
 
@@ -91,7 +99,7 @@ def test_entry_is_synced_to_disk_before_record_returns(tmp_path, monkeypatch):
 def test_empty_file_is_treated_as_new_journal(tmp_path):
     (tmp_path / "empty").touch()
     Journal(tmp_path / "empty", clock).record("key_made")
-    assert acts(tmp_path / "empty") == ["journal_begun", "key_made"]
+    assert event_names(tmp_path / "empty") == ["journal_begun", "key_made"]
 
 
 # --- Allowed content ---
@@ -197,7 +205,7 @@ def test_truncated_or_deleted_journal_is_detected_while_running(tmp_path):
     with pytest.raises(JournalError, match="has disappeared"):
         journal.record("key_made")  # reported only once
     journal.record("key_made")
-    assert acts(journal.path) == ["journal_begun", "key_made"]
+    assert event_names(journal.path) == ["journal_begun", "key_made"]
 
 
 # --- Storage failures ---
@@ -252,7 +260,7 @@ def test_journal_locked_by_another_program_is_reported(tmp_path, monkeypatch):
 
 # --- Tasks are logged before they run ---
 
-WORDS = (say("No"), say("It was not to be."), say("Ask again."))
+MESSAGES = (say("No"), say("It was not to be."), say("Ask again."))
 WHY = {"why": "No: It was not to be."}
 
 
@@ -261,13 +269,17 @@ WHY = {"why": "No: It was not to be."}
     [
         (None, TaskOutcome.REFUSED, []),  # the caller logs success
         (KeyError("a bug"), TaskOutcome.REFUSED, []),
-        (HsmOutcomeUnknownError(*WORDS), TaskOutcome.REFUSED, [("hsm_creation_unknown", WHY)]),
         (
-            HsmRefusedError(*WORDS, code="code", sentence="said"),
+            HsmOutcomeUnknownError(*MESSAGES),
+            TaskOutcome.REFUSED,
+            [("hsm_creation_unknown", WHY)],
+        ),
+        (
+            HsmRefusedError(*MESSAGES, code="code", sentence="said"),
             TaskOutcome.REFUSED,
             [("hsm_creation_refused", {**WHY, "refusal": "code", "sentence": "said"})],
         ),
-        (RefusedError(*WORDS), TaskOutcome.FAILED, [("hsm_creation_failed", {"why": "No"})]),
+        (RefusedError(*MESSAGES), TaskOutcome.FAILED, [("hsm_creation_failed", {"why": "No"})]),
     ],
 )
 def test_log_task_records_start_and_failure_and_reraises(error, no, ends):

@@ -47,5 +47,5 @@ class ChangingSite(InProcessSite):
 
     def recorded(self, name: str = "") -> ClusterRecognition:
         recognition = ClusterRecognition(self.places, now)
-        recognition.turn_to(name)
+        recognition.select(name)
         return recognition

@@ -53,14 +53,14 @@ class ExecutorClient:
 
     def run(self, *argv, meanwhile=lambda: None, when_blocked=lambda: None) -> CommandResult:
         out, err = io.StringIO(), WatchedStream(meanwhile, when_blocked)
-        ports = Dependencies(
+        dependencies = Dependencies(
             Terminal(out, err, fail_on_prompt, fail_on_prompt),
             {},
             now,
             raise_no_keyring,
             FAST_ARGON2,
         )
-        code = main(["--home", str(self.folder / "home"), *map(str, argv)], ports)
+        code = main(["--home", str(self.folder / "home"), *map(str, argv)], dependencies)
         return CommandResult(code, out.getvalue(), err.getvalue())
 
     @property

@@ -128,10 +128,10 @@ class GuideReader:
 
         out = io.StringIO()
         err = WatchedRemarks(lambda: self._sign(Path(option_value(words, "--out-token"))))
-        ports = Dependencies(
+        dependencies = Dependencies(
             Terminal(out, err, answer, answer), {}, now, raise_no_keyring, FAST_ARGON2
         )
-        code = main(["--home", str(self.home), *words], ports)
+        code = main(["--home", str(self.home), *words], dependencies)
         return CommandResult(code, out.getvalue(), err.getvalue())
 
     def _review(self, folder: Path, payload: str) -> None:

@@ -30,17 +30,17 @@ def finished_at_aws(folder, admins=()):
 
 
 def execute_as_admin(run, *operation, pause=None):
-    ports, connection = run.site.context().ports, run.plan.target.connection
-    recognition = ClusterRecognition(ports.places, ports.clock)
+    dependencies, connection = run.site.context().dependencies, run.plan.target.connection
+    recognition = ClusterRecognition(dependencies.places, dependencies.clock)
     recognition.approach(connection)
     context = execute_command.ExecuteContext(
-        *(partial(ports.open_hsm, connection), recognition.journal, ports.clock),
-        *(ports.places.roster_file, pause),
+        *(partial(dependencies.open_hsm, connection), recognition.journal, dependencies.clock),
+        *(dependencies.places.roster_file, pause),
         recognition=recognition,
-        describe=partial(describe_at_aws, ports),
+        describe=partial(describe_at_aws, dependencies),
     )
     return run_directly(
-        partial(execute_command.run, office=context),
+        partial(execute_command.run, context=context),
         *("execute", "--connect", "local:", "--as", "admin", "--role", "admin"),
         *(
             *operation,

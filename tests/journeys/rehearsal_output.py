@@ -7,6 +7,6 @@ from pathlib import Path
 REHEARSAL_APPROVERS = ("user2", "user3", "user4")
 
 
-def kept_cluster(ended) -> Path:
+def retained_cluster(ended) -> Path:
     """Return the cluster folder that ``--keep`` preserved."""
     return Path(re.search(r"participants' folders: (\S+)", ended.out)[1])

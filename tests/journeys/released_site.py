@@ -34,10 +34,10 @@ class ReleasedSite:
     def run(self, *argv, home: Path | None = None, meanwhile=lambda: None) -> CommandResult:
         out, err = io.StringIO(), WatchedStream(meanwhile)
         terminal = Terminal(out, err, fail_on_prompt, fail_on_prompt)
-        ports = Dependencies(
+        dependencies = Dependencies(
             terminal, {}, now, raise_no_keyring, FAST_ARGON2, released_at=now()
         )
-        code = main(["--home", str(home or self.home), *map(str, argv)], ports)
+        code = main(["--home", str(home or self.home), *map(str, argv)], dependencies)
         return CommandResult(code, out.getvalue(), err.getvalue())
 
     def execute(self, *argv, by: Sequence[str]) -> CommandResult:

@@ -27,13 +27,13 @@ class ExecutorSite(RestoredSite):
     def on_host(self, *argv):
         """Run a command on the executor's host, and confirm every key."""
         if argv[0] == "executor":
-            users = (it.username for it in self.recorded().keeper.load().members)
+            users = (it.username for it in self.recorded().roster_file.load().members)
             argv += tuple(word for name in users for word in ("--confirm", name))
         return self.command(*argv, home="host")
 
     @property
     def roster(self):
-        return shutil.copy(self.recorded().keeper.path, self.folder / "roster.json")
+        return shutil.copy(self.recorded().roster_file.path, self.folder / "roster.json")
 
     def install(self, connect: str = "") -> None:
         login = ("--connect", connect or self.connect, "--as", "user1")

@@ -169,13 +169,13 @@ class SetupJourney:
         self.user.click("Finish$")
 
     def _stop(self, last: str) -> re.Match[str]:
-        def look() -> re.Match[str] | None:
+        def poll() -> re.Match[str] | None:
             text = self.user.text
             assert "The set-up has stopped" not in text, text
             matches = (re.search(title, text, re.MULTILINE) for title in (last, *self._answers))
             return next(filter(None, matches), None)
 
-        return self.user.wait(look, "a known stop")
+        return self.user.wait(poll, "a known stop")
 
     def _wait_for_aws(self, title: str) -> None:
         self.coordinator.aws.finish_work()

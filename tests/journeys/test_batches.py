@@ -89,7 +89,7 @@ def own_words(driver, phrase):
 
 
 def sign_ready_files(coordinator, expected):
-    coordinator.press(coordinator.view.bar.act)
+    coordinator.press(coordinator.view.bar.main_button)
     assert expected in coordinator.view.headline.text()
 
 
@@ -189,7 +189,7 @@ def test_partial_batch_is_finished_by_a_rerun_with_the_same_words(coordinator, p
     DRIVE.send(coordinator, person)
     assert statuses(person) == ["Approved", MATCHES, "Rejected"]
     person.sign_batch(words)
-    assert person.stage.acts().count("token_signed") == 2
+    assert person.stage.event_names().count("token_signed") == 2
     assert len(list(person.stage.drive.rglob("*.signed.json"))) == 2
 
 

@@ -51,7 +51,7 @@ def test_new_approver_generates_key_and_signs_first_token(keyless_stage):
     (key_info,) = keyless_stage.store.key_infos()
     assert key_info.protection is Protection.KEYRING
 
-    keyless_stage.turn_to(0)
+    keyless_stage.select_page(0)
     assert "Your keys: officer1" in visible_text(keyless_stage.page.blank)
     keyless_stage.window.open_files([path])
     keyless_stage.settle()
@@ -86,7 +86,7 @@ def test_new_approver_generates_key_and_signs_first_token(keyless_stage):
     assert key_info.public.verify(signed.digest, approval.signature)
 
     assert keyless_stage.window.key.accessibleName() == "Key officer1: locked"
-    keyless_stage.turn_to(2)
+    keyless_stage.select_page(2)
     assert "Journal verified: 7 entries." in visible_text(keyless_stage.controller.journal)
     assert PASSPHRASE.encode() not in keyless_stage.places.journal_file.read_bytes()
 
@@ -103,7 +103,7 @@ def test_registration_shows_the_path_of_the_public_key_file_saved_next_to_the_to
 
 
 def _keep_unlocked(approver: Stage) -> None:
-    requester = f"user{len(approver.acts())}"  # make each token different
+    requester = f"user{len(approver.event_names())}"  # make each token different
     approver.open(a_service_token(requester=requester), f"{requester}.json")
     approver.approve(keep=True)
     assert approver.window.key.accessibleName() == "Key user1: unlocked"
@@ -134,7 +134,7 @@ def test_input_after_sleep_locks_the_key(approver):
 def test_sleep_while_unlocking_counts_as_idle_time(approver):
     approver.context.approving.unlock("user1", Secret(PASSPHRASE))
     approver.clock.move(hours=14)
-    approver.context.look_at_lock()
+    approver.context.refresh_lock()
     approver.tick(seconds=1)
     assert approver.context.approving.unlocked is None
 
@@ -217,7 +217,7 @@ def test_untrusted_text_is_shown_without_markup_or_bidi_controls(approver):
         assert "<img" not in label.toolTip()
     asked.close()
     approver.approve(typed="It is a test")
-    approver.turn_to(2)
+    approver.select_page(2)
     approver.click(approver.controller.journal.all_entries)
     rows = approver.controller.journal.rows
     cells = [rows.index(at, 3).data() for at in range(rows.rowCount())]
@@ -239,8 +239,8 @@ def _signed_but_not_saved(approver: Stage) -> Path:
 
 def test_signature_is_kept_after_failed_save_and_can_be_saved_again(approver):
     target = _signed_but_not_saved(approver)
-    assert "Cannot write the file" in visible_text(approver.page.trouble)
-    assert approver.window.focusWidget() is approver.page.trouble
+    assert "Cannot write the file" in visible_text(approver.page.message_bar)
+    assert approver.window.focusWidget() is approver.page.message_bar
     assert "Signed, but not saved yet" in visible_text(approver.page.done)
     assert approver.page.done.next.text() == "Save later"
     approver.choose()
@@ -252,7 +252,7 @@ def test_signature_is_kept_after_failed_save_and_can_be_saved_again(approver):
     approver.click(approver.page.done.save)
     assert isinstance(approver.page.state, TokenSaved)
     assert approver.page.state.path == target
-    assert not approver.page.trouble.isVisible()
+    assert not approver.page.message_bar.isVisible()
     assert approver.outcomes() == ["approved"]
 
 

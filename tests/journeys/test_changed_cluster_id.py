@@ -9,7 +9,7 @@ import pytest
 
 from approver_gui.flows.ceremony.model import SignedOut
 from approver_gui.flows.cluster.cluster_identity import cluster_of
-from approver_gui.flows.exchange.returned import difference
+from approver_gui.flows.exchange.reply_checks import difference
 from approver_gui.flows.setup.key_doubts import open_doubts
 from approver_gui.flows.setup.leftover_accounts import recorded_accounts
 from approver_gui.flows.setup.planning.store import PlanStore
@@ -51,7 +51,7 @@ def site(finished, tmp_path):
 def stage(qtbot, site):
     stage = SetupStage(qtbot, site.folder, hsms=None)
     assert stage.places == site.places
-    stage.context.office = site.context().ports
+    stage.context.setup_dependencies = site.context().dependencies
     yield stage
     stage.close()
 
@@ -66,7 +66,7 @@ def ask_in_window(stage: SetupStage, site: ChangingSite, serials: str) -> IdQues
 
 @both_causes
 def test_command_finishes_with_the_policy_after_its_first_advice(site, serials):
-    roster = site.recorded().keeper.load()
+    roster = site.recorded().roster_file.load()
     site.change(NEW_ID, serials)
     refused = site.run()
     assert refused.code != 0
@@ -78,7 +78,7 @@ def test_command_finishes_with_the_policy_after_its_first_advice(site, serials):
         assert ended.code == 0, ended.out + ended.err
         assert ("Nothing was changed" in ended.out) == (not options)
     recorded = site.recorded(NEW_ID)
-    assert recorded.keeper.load() == roster
+    assert recorded.roster_file.load() == roster
     assert roster.policy.rejection_blocks
     (entry,) = recorded.journal.find(JournalEvent.CLUSTER_ID_CHANGED)
     assert (entry.text("old"), entry.text("new")) == (OLD_ID, NEW_ID)
@@ -86,19 +86,21 @@ def test_command_finishes_with_the_policy_after_its_first_advice(site, serials):
 
 @both_causes
 def test_window_finishes_with_the_policy_if_it_is_the_same_cluster(stage, site, serials):
-    roster = site.recorded().keeper.load()
+    roster = site.recorded().roster_file.load()
     panel = ask_in_window(stage, site, serials)
     assert stage.page.window().focusWidget() not in (panel.same, panel.separate)
     stage.click(panel.same)
     assert isinstance(stage.stop, FinishedStop)
     assert panel.isHidden()
-    assert stage.facts.roster == site.recorded(NEW_ID).keeper.load() == roster
+    assert stage.facts.roster == site.recorded(NEW_ID).roster_file.load() == roster
 
 
 def test_window_ends_its_session_with_the_former_id(stage, site):
     panel = ask_in_window(stage, site, "AB")
     stage.context.connection = stage.page.controller.plan.target.connection
-    stage.harness.connect = lambda: site.context().ports.open_hsm(stage.context.connection)
+    stage.harness.connect = lambda: site.context().dependencies.open_hsm(
+        stage.context.connection
+    )
     stage.context.do(lambda flow: flow.session.open_session())
     stage.settle()
     assert stage.context.state.known_cluster.cluster_id == OLD_ID
@@ -110,12 +112,12 @@ def test_window_ends_its_session_with_the_former_id(stage, site):
 def test_window_accepts_a_separate_cluster_only_once_the_host_reaches_it(stage, site):
     panel = ask_in_window(stage, site, "AB")
     stage.click(panel.separate)
-    assert stage.page.progress.trouble.isVisible()
+    assert stage.page.progress.message_bar.isVisible()
     assert site.recorded().known_cluster.cluster_id == OLD_ID
     site.change(NEW_ID, "CD")
     stage.click(panel.separate)
     assert panel.isHidden()
-    assert not site.recorded(NEW_ID).keeper.load().steps
+    assert not site.recorded(NEW_ID).roster_file.load().steps
     assert "recorded as a separate cluster" in site.run("--same-cluster", OLD_ID).err
 
 
@@ -156,7 +158,7 @@ def test_reviews_and_rejections_without_a_payload_end_as_announced(site):
 def test_key_doubts_and_leavers_accounts_outlast_two_changes(site):
     recorded = site.recorded()
     journal = recorded.journal
-    roster = recorded.keeper.load()
+    roster = recorded.roster_file.load()
     user = roster.members[-1]
     key = user.key.fingerprint().hex()
     journal.record(JournalEvent.REGISTRATION_DOUBTED, user=user.user_id, fingerprint=key)
@@ -172,7 +174,7 @@ def test_key_doubts_and_leavers_accounts_outlast_two_changes(site):
     )  # on the original cluster
 
     recorded = site.recorded()
-    assert recorded.known_cluster.idents == {OLD_ID, NEW_ID, LATER_ID}
+    assert recorded.known_cluster.journal_ids == {OLD_ID, NEW_ID, LATER_ID}
     assert open_doubts(journal, LATER_ID, roster)
     assert [it.user for it in recorded_accounts(recorded.journal, roster)] == ["admin/zoe"]
     site.run("--confirm-key", user.username)

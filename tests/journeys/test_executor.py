@@ -63,7 +63,7 @@ def review(coordinator: CaOperator) -> None:
         DRIVE.send(coordinator, person)
         person.accept(words)
         DRIVE.reply(person, coordinator)
-    coordinator.press(coordinator.view.act)
+    coordinator.press(coordinator.view.main_button)
 
 
 @pytest.mark.long
@@ -79,14 +79,14 @@ def test_file_is_signed_from_the_connection_form_to_the_receipt(coordinator, exe
         DRIVE.send(coordinator, person)
         person.confirm(words)
         DRIVE.reply(person, coordinator)
-    coordinator.press(coordinator.view.act)
+    coordinator.press(coordinator.view.main_button)
     outcome = coordinator.page.outcome
     assert outcome.headline.text() == "Signed and verified"
 
     stage.choose(saved := stage.folder / "suppliers.receipt.json")
     coordinator.press(outcome.receipt)
-    (kept,) = executor.folder.path.glob("*.receipt.json")
-    ours, theirs = (receipt_file.parse(path.read_bytes()) for path in (saved, kept))
+    (stored,) = executor.folder.path.glob("*.receipt.json")
+    ours, theirs = (receipt_file.parse(path.read_bytes()) for path in (saved, stored))
     assert ours.signature == theirs.signature
 
     coordinator.press(outcome.report)
@@ -104,7 +104,7 @@ def test_executor_accepts_bare_signatures_once_their_sheet_is_signed(coordinator
     assert "signed sheet is missing" in visible_text(coordinator.view)
     coordinator.page.take_files([("a.sheet.json", approved_sheet(ceremony.sheet, *names))])
     coordinator.settle()
-    coordinator.press(coordinator.view.act)
+    coordinator.press(coordinator.view.main_button)
     assert coordinator.page.outcome.headline.text() == "Signed and verified"
 
 
@@ -131,7 +131,7 @@ def test_rejection_is_recorded_by_the_executor_and_ends_the_token(coordinator):
 
     coordinator.press(outcome.again)
     assert "this token needs approval from user1" in visible_text(coordinator.view)
-    assert not coordinator.view.act.isEnabled()
+    assert not coordinator.view.main_button.isEnabled()
 
 
 @pytest.mark.long

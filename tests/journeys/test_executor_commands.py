@@ -13,7 +13,7 @@ import pytest
 from cryptography import x509
 
 from approver_gui.coins.secp256k1 import public_key_of
-from approver_gui.flows.cluster.roster_keeper import read_roster
+from approver_gui.flows.cluster.roster_file import read_roster
 from approver_gui.hsm.executor_protocol import FORMAT
 from approver_gui.journal import JournalEvent
 from approver_gui.keys.algorithms import KeyKind

@@ -5,7 +5,7 @@ from contextlib import contextmanager
 
 import pytest
 
-from approver_gui.flows.cluster.roster_keeper import read_roster
+from approver_gui.flows.cluster.roster_file import read_roster
 from approver_gui.journal import JournalEvent
 from approver_gui.keys.roster import dump
 from tests.cli.codes import CLUSTER, DONE

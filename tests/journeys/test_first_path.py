@@ -39,7 +39,7 @@ def test_setup_uses_the_connected_cluster_and_its_key_makes_a_valid_signature(qt
         journey.finish()
 
         assert journey.stored_plan().target.connection == Embedded(file)
-        (cluster,) = KnownClusters(coordinator.places.clusters_file).faces()
+        (cluster,) = KnownClusters(coordinator.places.clusters_file).all()
         assert cluster.cluster_id == journey.check_result().cluster_id
         user.select("User", "casey")
         user.type("Password", journey.password("casey"))
@@ -57,7 +57,7 @@ def test_setup_uses_the_connected_cluster_and_its_key_makes_a_valid_signature(qt
         files.append(("signed.sheet.json", approved_sheet(ceremony.sheet, *USERS[1:])))
         coordinator.context.do(lambda flow: flow.add(ceremony.id, files))
         user.settle()
-        controller.ceremony.view.act.click()
+        controller.ceremony.view.main_button.click()
         user.settle()
 
         (ceremony,) = coordinator.context.state.ceremonies

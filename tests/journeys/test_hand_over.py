@@ -128,7 +128,7 @@ class PaymentJourney:
         for name in APPROVERS:
             with self.visit(name) as person:
                 person.read(f"^{self.operation_id} .*the receipt matches.*\nDone$")
-            assert self.computers[name].acts().count("receipt_matched") == 1
+            assert self.computers[name].event_names().count("receipt_matched") == 1
 
     def discard(self, label: str) -> None:
         """Choose an item under *More*, and confirm it."""
@@ -273,7 +273,7 @@ def test_rejection_that_arrives_during_the_passphrase_needs_a_reason(payment):
         path.with_name(name).write_bytes(rejection)
         person.click("Accept")
         person.read(f"{APPROVERS[1]} rejected this: wrong account")
-        assert "request_accepted" not in payment.computers[APPROVERS[0]].acts()
+        assert "request_accepted" not in payment.computers[APPROVERS[0]].event_names()
         person.type("Reason for accepting anyway", "The bank confirmed the account")
         person.type("Passphrase for key", PASSPHRASE)
         person.click("Accept with warning")

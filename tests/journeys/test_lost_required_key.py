@@ -43,18 +43,18 @@ class TwoCoordinators(Team):
         plan = Path("plan.toml").read_text()
         write_text_file("plan.toml", plan.replace("rehearse = true", "rehearse = false"))
 
-    def keeper(self, computer):
+    def roster_store(self, computer):
         recognition = ClusterRecognition(self.places(computer), self.now)
-        recognition.turn_to()
-        return recognition.keeper
+        recognition.select()
+        return recognition.roster_file
 
     def hand_over(self, source, target):
         """Choose Export roster... on one computer, and Import roster... on the other."""
         path = Path(f"roster-{next(self._numbers)}.json")
-        self.keeper(source).export(path)
-        keeper = self.keeper(target)
-        proposed = keeper.review(path)
-        keeper.take(proposed, proposed.to_be_named, path)
+        self.roster_store(source).export(path)
+        roster_file = self.roster_store(target)
+        proposed = roster_file.review(path)
+        roster_file.take(proposed, proposed.to_be_named, path)
 
     def propose(self, *rules):
         path = Path(f"policy-{next(self._numbers)}.json")
@@ -112,10 +112,10 @@ def prepare_team():
     for user in (*ADMINS, *USERS):
         team.create_key(user)
     team.run_plan(USERS)
-    keeper = team.keeper(NORTH)
-    roster = keeper.load()
+    roster_file = team.roster_store(NORTH)
+    roster = roster_file.load()
     members = (replace(it, person="Bob") if it.username == BOB else it for it in roster.members)
-    keeper.save(replace(roster, members=tuple(members)))
+    roster_file.save(replace(roster, members=tuple(members)))
     team.change_policy()
     team.change_policy("--person", "Bob")
     line = ("hsm", "public-key", *team.login(), "--key", "payroll", "--out", "payroll.pub")
@@ -153,7 +153,7 @@ def assert_routine_works(team):
         team.run("auditor", "report", "--verify", own)
         rows = csv.DictReader(Path(own, "index.csv").read_text("utf-8-sig").splitlines())
         assert sum(row["file"].endswith(".csv") for row in rows) == 2
-        assert team.keeper(own).load().policy.required_persons == {"Bob"}
+        assert team.roster_store(own).load().policy.required_persons == {"Bob"}
     for user in (ANN, BOB):
         team.run(user, "journal", "verify")
 
@@ -185,17 +185,19 @@ def test_old_key_from_a_backup_renews_the_policy_for_both_coordinators(team):
 def set_records_aside(team, computer):
     example = re.search(r"`(journal\.set-aside-.*?)`", GUIDE.read_text("utf-8"))[1]
     name = re.sub(r"\d{8}T\d{6}", f"{team.now():%Y%m%dT%H%M%S}", example)
-    team.keeper(computer).path.rename(f"{computer}-roster.json")
+    team.roster_store(computer).path.rename(f"{computer}-roster.json")
     journal = team.places(computer).journal_file
     journal.rename(journal.with_name(name))
 
 
 def test_reset_reaches_both_coordinators_and_keeps_earlier_operations(team):
-    members = tuple(replace(it, proven_at=None) for it in team.keeper(NORTH).load().members)
+    members = tuple(
+        replace(it, proven_at=None) for it in team.roster_store(NORTH).load().members
+    )
     # 1. Set the journal and roster aside. The second coordinator forgets to.
     set_records_aside(team, NORTH)
     # 2. Add the keys, persons and policy.
-    team.keeper(NORTH).save(Roster(members), [it.user_id for it in members])
+    team.roster_store(NORTH).save(Roster(members), [it.user_id for it in members])
     team.propose("--person", "Bob")
     # 3. Distribute the roster.
     with pytest.raises(RefusedError) as refusal:

@@ -66,13 +66,13 @@ def doubts(ended):
 
 
 def flow_of(site):
-    flow = open_setup(open_plan(site.plan).target, site.context().ports)
+    flow = open_setup(open_plan(site.plan).target, site.context().dependencies)
     flow.read_facts()
     return flow
 
 
 def doubts_after(site, *operations):
-    flow = flow_of(site).at_tool.ceremonies()
+    flow = flow_of(site).commands.ceremonies()
     with closing(flow.session):
         flow.session.open_session()
         flow.session.log_in("admin", Role.ADMIN, Secret(PASSWORD))
@@ -147,7 +147,7 @@ def test_team_tab_shows_the_doubt_until_the_hsm_is_recorded_as_gone(qtbot, tmp_p
         window.controller.team.refresh.click()
         panel = window.findChild(MissedHsmsPanel)
         qtbot.waitUntil(panel.isVisible)
-        assert MISSED_HSM in panel.words.text()
+        assert MISSED_HSM in panel.message_label.text()
         panel.gone.click()
         dialog = window.findChild(HsmGoneDialog)
         assert dialog.missing_input()
@@ -173,10 +173,10 @@ def test_past_operation_shows_the_doubt_until_it_ends(tmp_path, is_unknown):
         lost = HsmOutcomeUnknownError(say("Lost"), say("No response."), say("Check."))
         site.faults[ChangePassword] = fail_after(lost)
     assert doubts_after(site, password("user3")) == 1
-    assert str(last_operation(site).words()).count("change the password again") == 1
+    assert str(last_operation(site).message()).count("change the password again") == 1
     flow_of(site).missed_hsms.record_gone("deleted at AWS")
     operation = last_operation(site)
-    assert "change the password again" not in str(operation.words())
+    assert "change the password again" not in str(operation.message())
     assert operation.verdict is (Verdict.STOP if is_unknown else Verdict.GOOD)
 
 
@@ -194,8 +194,8 @@ def test_doubt_about_a_replaced_key_survives_a_kill_of_the_plan(tmp_path):
     hide_an_hsm(site)
     site.run()
     journal = site.places.journal_file
-    before, act, rest = journal.read_bytes().rpartition(b'{"act":"registration_done"')
-    journal.write_bytes(before + act + rest.splitlines(keepends=True)[0])
+    before, event, rest = journal.read_bytes().rpartition(b'{"act":"registration_done"')
+    journal.write_bytes(before + event + rest.splitlines(keepends=True)[0])
     (warning,) = flow_of(site).missed_hsms.warnings()
     assert "the old key could still approve" in str(warning)
 
@@ -272,7 +272,7 @@ def test_refused_change_leaves_no_doubt(tmp_path):
     with pytest.raises(HsmRefusedError):
         doubts_after(site, password("user3"))
     assert doubts_after(site) == 0
-    assert MISSED_HSM not in str(last_operation(site).words())
+    assert MISSED_HSM not in str(last_operation(site).message())
 
 
 def add_an_hsm(site):
@@ -307,7 +307,7 @@ def test_added_hsm_does_not_confirm_a_missed_deletion(tmp_path, has_credentials)
 def test_repeating_a_change_on_an_added_hsm_keeps_the_doubt(tmp_path):
     site = finished_site(tmp_path)
     hide_an_hsm(site)
-    flow = flow_of(site).at_tool.ceremonies()
+    flow = flow_of(site).commands.ceremonies()
     with closing(flow.session):
         flow.session.open_session()
         flow.session.log_in("admin", Role.ADMIN, Secret(PASSWORD))

@@ -53,7 +53,7 @@ def rejected_and_closed(stage: Stage) -> Verdict:
 @pytest.mark.parametrize("is_key_chosen", [False, True])
 def test_approver_moves_key_and_rejection_with_one_code(stage, bare_elsewhere, is_key_chosen):
     user, folder = user_of(with_backups(stage)), stage.drive / "backups"
-    stage.turn_to(1)
+    stage.select_page(1)
     user.click(r"Back up\.\.\.")
     code = back_up(user, folder)
     user.read("Key user1 backed up")

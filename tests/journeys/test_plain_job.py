@@ -36,16 +36,16 @@ class CountingUser(WindowUser):
 
     @property
     def words(self):
-        self._look()
+        self._read_screen()
         return sum(any(map(str.isalnum, word)) for text in self._texts for word in text.split())
 
-    def _look(self):
+    def _read_screen(self):
         widgets = (*self.front.findChildren(QLabel), *self.front.findChildren(QAbstractButton))
         self._texts.update(plain(widget.text()) for widget in widgets if widget.isVisible())
 
     def click(self, label, index=0):
         self.find(QAbstractButton, label, index)
-        self._look()
+        self._read_screen()
         super().click(label, index)
 
     def click_and_choose(self, label, *paths, index=0):

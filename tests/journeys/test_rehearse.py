@@ -12,7 +12,7 @@ from securesystemslib.signer import SSlibKey
 
 from approver_gui.keys.pem import parse_public_pem
 from tests.cli.console import Console, child, everything_below, start
-from tests.journeys.rehearsal_output import REHEARSAL_APPROVERS, kept_cluster
+from tests.journeys.rehearsal_output import REHEARSAL_APPROVERS, retained_cluster
 from tests.keys.soft_card import needs_soft_card
 
 pytestmark = pytest.mark.long
@@ -30,7 +30,7 @@ def rehearsed(tmp_path_factory):
     home.mkdir()
     ended = child("rehearse", *WITH_CARD, "--keep", "--out", out, home=home)
     yield ended, out, home
-    shutil.rmtree(kept_cluster(ended))
+    shutil.rmtree(retained_cluster(ended))
 
 
 def test_rehearsal_passes_every_step(rehearsed):
@@ -47,7 +47,7 @@ def test_rehearsal_passes_every_step(rehearsed):
 
 
 def test_passwords_of_the_kept_cluster_are_saved_in_a_private_file(rehearsed):
-    passwords = kept_cluster(rehearsed[0]) / "passwords.txt"
+    passwords = retained_cluster(rehearsed[0]) / "passwords.txt"
     assert passwords.stat().st_mode & 0o777 == 0o600
     for whose in ("admin at the cluster: ", "the issuing CA ", "the approver's key user3: "):
         assert whose in passwords.read_text()

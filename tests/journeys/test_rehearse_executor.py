@@ -9,7 +9,7 @@ import pytest
 from approver_gui.flows.approving.profiles.store import ProfileStore
 from approver_gui.settings import AppFolders
 from tests.cli.console import Console, child, everything_below
-from tests.journeys.rehearsal_output import REHEARSAL_APPROVERS, kept_cluster
+from tests.journeys.rehearsal_output import REHEARSAL_APPROVERS, retained_cluster
 
 pytestmark = pytest.mark.long
 
@@ -22,7 +22,7 @@ def rehearsed(tmp_path_factory):
     home.mkdir()
     ended = child("rehearse", "--executor", "--keep", "--out", out, home=home)
     yield ended, out, home
-    shutil.rmtree(kept_cluster(ended))
+    shutil.rmtree(retained_cluster(ended))
 
 
 def test_swapped_payload_is_refused_before_the_approved_one_is_signed(rehearsed):
@@ -37,7 +37,7 @@ def test_swapped_payload_is_refused_before_the_approved_one_is_signed(rehearsed)
 
 def test_executor_keeps_one_receipt_and_it_is_for_the_approved_payload(rehearsed, tmp_path):
     ended, out, _home = rehearsed
-    folder = AppFolders.under(kept_cluster(ended) / "executor").executor_folder
+    folder = AppFolders.under(retained_cluster(ended) / "executor").executor_folder
     (receipt,) = folder.glob("*.receipt.json")
     verified = Console(tmp_path).run(
         *("receipt", "verify", receipt, "--roster", out / "roster.json", "--need", "2"),
@@ -51,12 +51,12 @@ def test_executor_keeps_one_receipt_and_it_is_for_the_approved_payload(rehearsed
 
 def test_approvers_have_saved_the_requester(rehearsed):
     for name in REHEARSAL_APPROVERS:
-        (folder,) = (kept_cluster(rehearsed[0]) / name).rglob("profiles")
+        (folder,) = (retained_cluster(rehearsed[0]) / name).rglob("profiles")
         assert [it.requester for it in ProfileStore(folder).read()[0].values()] == ["user1"]
 
 
 def test_kept_passwords_omit_the_locked_users(rehearsed):
-    passwords = (kept_cluster(rehearsed[0]) / "passwords.txt").read_text()
+    passwords = (retained_cluster(rehearsed[0]) / "passwords.txt").read_text()
     assert "admin2 at the cluster" in passwords
     assert "the approver's key admin2" in passwords
     assert "user1 at the cluster" not in passwords

@@ -119,8 +119,8 @@ def test_every_key_profile_has_all_its_values(console, tmp_path):
 def test_known_payee_warns_only_if_the_account_has_changed(warnings_for, known):
     payee, account, *_ = known
     assert warnings_for(payment_to(payee, account)) == []
-    ((check, words),) = warnings_for(payment_to(payee, iban(7)))
-    assert (check, f"The account of {payee} has changed" in words) == ("S10", True)
+    ((check, message),) = warnings_for(payment_to(payee, iban(7)))
+    assert (check, f"The account of {payee} has changed" in message) == ("S10", True)
 
 
 @pytest.mark.parametrize("known", [IN_BASELINE, IN_HISTORY], ids=["baseline", "history"])
@@ -148,7 +148,7 @@ def test_profile_stops_another_requester(warnings_for):
 
 
 @pytest.mark.parametrize(
-    ("name", "check", "words"),
+    ("name", "check", "message"),
     [
         ("may.xml", "V4", "Nobody told me"),
         ("payment-request-standing.xml", "V4", "Not ordered"),
@@ -158,23 +158,23 @@ def test_profile_stops_another_requester(warnings_for):
     ],
 )
 def test_new_request_for_a_rejected_or_executed_file_warns(
-    warnings_for, tmp_path, name, check, words
+    warnings_for, tmp_path, name, check, message
 ):
     warnings = warnings_for(
         (extract_folder("team/files", tmp_path / "files") / name).read_bytes()
     )
-    assert words in dict(warnings)[check]
+    assert message in dict(warnings)[check]
 
 
 def test_settings_and_journal_load_completely(console):
     loaded = load(AppFolders.under(console.home).settings_file)
-    assert (loaded.trouble, loaded.settings.unknown) == (None, {})
+    assert (loaded.problem, loaded.settings.unknown) == (None, {})
     assert [signer.username for signer in loaded.settings.remembered] == ["user2"]
     assert console.run("journal", "verify").code == DONE
-    acts = Counter(console.acts())
+    events = Counter(console.event_names())
     expected = {"request_accepted": 4, "token_signed": 8, "token_rejected": 13}
     expected |= {"receipt_matched": 6, "receipt_noted": 5, "receipt_mismatched": 1}
-    assert {act: acts[act] for act in expected} == expected
+    assert {event: events[event] for event in expected} == expected
     pending = console.run("journal", "pending", "--json").json["pending"]
     assert [item["operation"].split()[1] for item in pending] == ["february.xml,", "march.xml,"]
 
@@ -208,16 +208,16 @@ def test_inbox_lists_each_operation_in_its_state(computer, drive):
 
 
 @pytest.mark.parametrize(
-    ("days", "kept"), [(0, (True, True)), (7, (False, True)), (31, (False, False))]
+    ("days", "stored"), [(0, (True, True)), (7, (False, True)), (31, (False, False))]
 )
-def test_stored_payloads_are_kept_while_a_token_or_receipt_may_arrive(computer, days, kept):
+def test_stored_payloads_are_kept_while_a_token_or_receipt_may_arrive(computer, days, stored):
     computer.clock.move(days=days)
     user = WindowUser(computer.open_window(), Effort(), by_keyboard=False)
     user.read("march.xml")
 
     scanned = [*computer.places.data.glob("received/*/july.xml")]
     reviewed = [*computer.places.state.glob("reviewed/*")]
-    assert (bool(scanned), bool(reviewed)) == kept
+    assert (bool(scanned), bool(reviewed)) == stored
 
 
 def test_key_accepts_a_request_without_a_warning(console, drive, tmp_path):

@@ -90,9 +90,11 @@ def coordinator(team) -> Console:
 def test_settings_and_journal_load_completely(team, name):
     console = console_after_0_4(team / name / "home")
     loaded = load(console.places.settings_file)
-    assert (loaded.trouble, loaded.settings.unknown) == (None, {})
+    assert (loaded.problem, loaded.settings.unknown) == (None, {})
     assert console.run("journal", "verify").code == DONE
-    assert len(console.acts()) == len(console.places.journal_file.read_bytes().splitlines())
+    assert len(console.event_names()) == len(
+        console.places.journal_file.read_bytes().splitlines()
+    )
 
 
 def test_profile_has_all_its_values(alex):
@@ -182,8 +184,8 @@ def test_backup_of_the_records_restores_them(team, tmp_path, name, folders):
     old, new = console_after_0_4(team / name / "home"), console_after_0_4(tmp_path / "new")
     (backup,) = (team / "BACKUP" / name).iterdir()
 
-    for act in ("verify", "restore"):
-        ended = new.run("backup", act, backup, typed=[RECORDS_CODES[name]])
+    for action in ("verify", "restore"):
+        ended = new.run("backup", action, backup, typed=[RECORDS_CODES[name]])
         assert ended.code == DONE, ended.err
 
     for folder in folders:

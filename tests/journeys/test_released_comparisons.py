@@ -53,7 +53,7 @@ def test_settings_keep_the_quorum_value_for_the_tokens_key(team, console):
     path = console.places.settings_file
     stored = json.loads(path.read_bytes())
     loaded = settings.load(path)
-    assert (loaded.trouble, loaded.settings.unknown) == (None, {})
+    assert (loaded.problem, loaded.settings.unknown) == (None, {})
     selection = select_files(read_inputs([team / "drive/list"]), console.clock())
     assert dict(loaded.settings.quorum_values) == {selection.quorum_scope: 3}
     settings.save(path, loaded.settings)
@@ -83,6 +83,8 @@ def test_finished_plan_still_reports_the_missed_hsm(team):
 
 def test_ca_is_recognised_as_a_rehearsals(team):
     (warning,) = (
-        authority_manager(InProcessSite(team).context().ports).rehearsal_warnings().values()
+        authority_manager(InProcessSite(team).context().dependencies)
+        .rehearsal_warnings()
+        .values()
     )
     assert "The CA issuing was created for a rehearsal" in str(warning)

@@ -48,7 +48,7 @@ def console(team) -> Console:
 
 
 @pytest.mark.parametrize("name", REJECTED)
-def test_standing_rejection_stops_an_execution(team, name):
+def test_active_rejection_stops_an_execution(team, name):
     ended = execute_again(team, f"{name}-standing")
 
     assert (ended.code, (team.folder / "signed").exists()) == (REFUSED, False), ended.err

@@ -42,9 +42,9 @@ def console(team) -> Console:
 
 def test_journal_loads_completely(console):
     assert console.run("journal", "verify").code == DONE
-    acts = console.acts()
-    assert len(acts) == len(console.places.journal_file.read_bytes().splitlines())
-    assert set(acts) >= {
+    events = console.event_names()
+    assert len(events) == len(console.places.journal_file.read_bytes().splitlines())
+    assert set(events) >= {
         JournalEvent.CHECKSUM_MATCHED,
         JournalEvent.CHECKSUM_MISMATCHED,
         JournalEvent.HSM_MISSED,
@@ -61,7 +61,7 @@ def test_settings_keep_every_value(console):
     path = console.places.settings_file
     stored = json.loads(path.read_bytes())
     loaded = settings.load(path)
-    assert loaded.trouble is None
+    assert loaded.problem is None
     assert not loaded.settings.unknown
     assert [user.username for user in loaded.settings.remembered] == ["user1", "user1"]
     settings.save(path, loaded.settings)

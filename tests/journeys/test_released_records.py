@@ -24,7 +24,7 @@ import pytest
 
 from approver_gui.flows.backup.status import BackupConfig
 from approver_gui.flows.ceremony.record import index_of
-from approver_gui.flows.cluster.roster_keeper import RosterFile
+from approver_gui.flows.cluster.roster_file import RosterFile
 from approver_gui.journal import Journal
 from approver_gui.settings import load
 from approver_gui.tokens import request_file
@@ -92,9 +92,11 @@ def warnings_about(request: Path, console: Console) -> str:
 def test_settings_and_journal_load_completely(team, name):
     console = console_after_0_4(team / "homes" / name)
     loaded = load(console.places.settings_file)
-    assert (loaded.trouble, loaded.settings.unknown) == (None, {})
+    assert (loaded.problem, loaded.settings.unknown) == (None, {})
     assert console.run("journal", "verify").code == DONE
-    assert len(console.acts()) == len(console.places.journal_file.read_bytes().splitlines())
+    assert len(console.event_names()) == len(
+        console.places.journal_file.read_bytes().splitlines()
+    )
 
 
 @pytest.mark.parametrize(
@@ -140,19 +142,19 @@ def test_rejection_applies_to_other_operations_in_its_scope(coordinator, march, 
     digest = hashlib.sha256(march.with_name("march.csv").read_bytes()).hexdigest()
     index = index_of(Journal(coordinator.places.journal_file, clock_after_0_4()))
     record = index.record_for(RejectionScope("other content", key, digests=frozenset({digest})))
-    assert [it.username for it in record.standing()] == users
+    assert [it.username for it in record.active_rejections()] == users
 
 
 def test_joined_policy_is_accepted_on_the_other_side_of_the_fork(team, coordinator, tmp_path):
     assert coordinator.run("roster", "policy", "show", "--json").json["number"] == 3
     journal = Journal(tmp_path / "deputy.jsonl", clock_after_0_4())
-    keeper = RosterFile(tmp_path / "deputy.json", journal)
+    roster_file = RosterFile(tmp_path / "deputy.json", journal)
     (joined,) = coordinator.places.data.glob("rosters/*.json")
     for number, path in ((2, team / "forked.roster.json"), (3, joined)):
-        proposed = keeper.review(path)
-        keeper.take(proposed, proposed.to_be_named, path)
-        assert keeper.load().policy_number == number
-    assert keeper.load().policy.excludes_requester
+        proposed = roster_file.review(path)
+        roster_file.take(proposed, proposed.to_be_named, path)
+        assert roster_file.load().policy_number == number
+    assert roster_file.load().policy.excludes_requester
 
 
 @pytest.mark.parametrize(("kind", "code"), [("ec-secp256r1", DONE), ("rsa-2048", REFUSED)])
@@ -187,8 +189,8 @@ def test_backup_settings_keep_their_keys_and_values(team, name):
 )
 def test_backup_restores_the_records_and_lists_its_omissions(team, new, name, folders, omitted):
     (backup,) = team.glob(f"BACKUP/{name}/*.backup")
-    for act in ("verify", "restore"):
-        ended = new.run("backup", act, backup, "--json", typed=[CODES[name]])
+    for action in ("verify", "restore"):
+        ended = new.run("backup", action, backup, "--json", typed=[CODES[name]])
         assert ended.code == DONE, ended.err
         assert ended.json["not_included"] == [f"{ORIGINAL_FOLDER}/team/{it}" for it in omitted]
 

@@ -15,7 +15,7 @@ from approver_gui.flows.setup.planning.writer import open_plan
 from approver_gui.hsm.types import Role
 from approver_gui.journal import JournalEvent
 from approver_gui.signing.messages import Secret
-from approver_gui.ui.journal.words import entry_words, fact_words
+from approver_gui.ui.journal.texts import entry_text, facts_text
 from tests.cli.codes import DONE
 from tests.cli.console import Console
 from tests.cli.setup_site import PASSWORD
@@ -51,15 +51,15 @@ def test_journal_loads_completely(site):
 def test_cluster_keeps_both_ids_and_its_roster(site):
     assert site.run().code == DONE
     recorded = site.recorded(NEW_ID)
-    assert recorded.known_cluster.idents == {OLD_ID, NEW_ID}
-    members = recorded.keeper.load().members
+    assert recorded.known_cluster.journal_ids == {OLD_ID, NEW_ID}
+    members = recorded.roster_file.load().members
     assert {it.username for it in members if it.key} == {"user1", "user2", "user3"}
 
 
 def test_old_entry_explains_that_the_network_block_covers_only_the_process(site):
     (entry,) = site.recorded().journal.find(JournalEvent.TOKEN_SIGNED)
     printed = Console(site.folder / "home").run("journal", "show").out
-    for text in (printed, entry_words(entry), fact_words(entry.facts)):
+    for text in (printed, entry_text(entry), facts_text(entry.facts)):
         assert "impossible, proven (for this process only, not for the computer)" in text
 
 
@@ -70,6 +70,6 @@ def test_restore_is_derived_from_the_journal(site):
     assert "--register-again user3" in ended.err
     assert site.recorded(NEW_ID).known_keys.load().listings == ()
 
-    flow = open_setup(open_plan(site.plan).target, site.context().ports)
-    flow.at_tool.find_key(Login("user1", Role.CRYPTO_USER, Secret(PASSWORD)), "k")
+    flow = open_setup(open_plan(site.plan).target, site.context().dependencies)
+    flow.commands.find_key(Login("user1", Role.CRYPTO_USER, Secret(PASSWORD)), "k")
     assert "Not checked" not in site.run().out

@@ -17,7 +17,7 @@ import pytest
 from approver_gui.flows.backup.key_coverage import KeyCoverage
 from approver_gui.flows.backup.status import BackupConfig
 from approver_gui.flows.cluster.known_keys import KnownKeysStore
-from approver_gui.flows.cluster.roster_keeper import PolicyMemory
+from approver_gui.flows.cluster.roster_file import PolicyMemory
 from approver_gui.flows.setup.planning.writer import open_plan
 from approver_gui.journal import Journal, JournalEvent
 from approver_gui.keys.roster import parse as parse_roster
@@ -58,7 +58,9 @@ def journal(console) -> Journal:
 
 def test_journal_loads_completely(console, journal):
     assert console.run("journal", "verify").code == DONE
-    assert len(console.acts()) == len(console.places.journal_file.read_bytes().splitlines())
+    assert len(console.event_names()) == len(
+        console.places.journal_file.read_bytes().splitlines()
+    )
     (override,) = journal.find(JournalEvent.REJECTION_OVERRIDDEN)
     assert override.text("override_reason") == "The tests have passed"
 

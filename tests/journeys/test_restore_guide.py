@@ -98,14 +98,14 @@ def test_guide_leads_to_a_cluster_without_the_leaver_and_the_stolen_key(
 
     user.connect()
     user.log_in()
-    user.turn_to(TEAM_TAB)
+    user.select_page(TEAM_TAB)
     user.carry_out("Register user3 again")
     user.select_user("user4")
     user.carry_out("Remove person")
 
     user.assert_no_warning()
     assert_only_present_team_signs(site)
-    (cluster,) = site.recorded().known_clusters.faces()
+    (cluster,) = site.recorded().known_clusters.all()
     assert cluster.cluster_id == NEW
     saved = user.stage.context.settings.connection
     assert saved == to_text(PlanStore(site.places).load().target.connection)
@@ -133,7 +133,7 @@ def test_guide_adds_a_user_whom_the_backup_lacks(open_window, tmp_path):
     user.change_id()
     user.connect()
     user.log_in()
-    user.turn_to(TEAM_TAB)
+    user.select_page(TEAM_TAB)
     user.read("The restored cluster lacks user3")
     user.click("Add person")
     user.type("Newcomer's HSM user name", "user3")
@@ -162,22 +162,22 @@ def test_replaced_hsms_need_one_click_and_can_be_corrected_later(open_window, si
     user.connect()
     user.click("Only the HSMs were replaced")
     user.log_in()
-    user.turn_to(TEAM_TAB)
+    user.select_page(TEAM_TAB)
     assert "restor" not in user.text
 
     user.change_id()
 
-    user.turn_to(TEAM_TAB)
+    user.select_page(TEAM_TAB)
     user.read("key of user3 was replaced")
     user.connect()
-    user.turn_to(TEAM_TAB)
+    user.select_page(TEAM_TAB)
     user.read("user4 was deleted")
 
 
 def test_refused_or_cancelled_id_changes_nothing(open_window, site):
     user = open_window(site)
     stored = stored_files(site)
-    user.turn_to(SETUP)
+    user.select_page(SETUP)
     user.click("Continue the set-up")
     user.read("change the cluster ID under View > Set-up")
     user.click("Change cluster ID")
@@ -196,7 +196,7 @@ def test_typo_is_corrected_and_the_warnings_stay(open_window, site):
     user.change_id(NEW[:-1] + "x")
     user.change_id(NEW)
     user.read("user4 was deleted")
-    assert [it.cluster_id for it in site.recorded().known_clusters.faces()] == [NEW]
+    assert [it.cluster_id for it in site.recorded().known_clusters.all()] == [NEW]
 
 
 def test_drill_has_a_way_back_to_the_original(open_window, tmp_path):
@@ -211,7 +211,7 @@ def test_drill_has_a_way_back_to_the_original(open_window, tmp_path):
     user.change_id(OLD)
     user.connect()
     user.log_in()
-    user.turn_to(TEAM_TAB)
+    user.select_page(TEAM_TAB)
     user.click("The cluster has the present key of user3")
 
     user.assert_no_warning()
@@ -221,7 +221,7 @@ def test_drill_has_a_way_back_to_the_original(open_window, tmp_path):
 def test_plan_follows_an_id_that_a_command_has_confirmed(open_window, site):
     site.finish("--same-cluster", OLD)
     user = open_window(site)
-    user.turn_to(SETUP)
+    user.select_page(SETUP)
     user.click("Change cluster ID")
     user.enter_id()
     user.read("user4 was deleted")
@@ -257,7 +257,7 @@ def test_cluster_that_was_recorded_as_separate_can_be_joined(open_window, tmp_pa
     user.connect()
     if not is_trial:
         user.click("Connect to this cluster anyway")
-    user.turn_to(SETUP)
+    user.select_page(SETUP)
     user.click("Change cluster ID")
     user.enter_id()
     if not is_trial:
@@ -281,7 +281,7 @@ def test_open_change_of_people_continues_with_the_new_id(open_window, tmp_path):
     site.back_up()
     user = open_window(site)
     user.connect()
-    user.turn_to(TEAM_TAB)
+    user.select_page(TEAM_TAB)
     user.select_user("user4")
     user.click("Remove person")
     user.click("Start")
@@ -289,12 +289,12 @@ def test_open_change_of_people_continues_with_the_new_id(open_window, tmp_path):
     site.restore()
 
     user.change_id()
-    user.turn_to(TEAM_TAB)
+    user.select_page(TEAM_TAB)
     user.click("Continue")
     user.stage.finish_change()
 
     assert "user4" not in site.user_names()
-    assert [it.cluster_id for it in site.recorded().known_clusters.faces()] == [NEW]
+    assert [it.cluster_id for it in site.recorded().known_clusters.all()] == [NEW]
 
 
 def test_typo_in_a_plan_that_never_ran_is_corrected_without_a_question(open_window, tmp_path):
@@ -304,7 +304,7 @@ def test_typo_in_a_plan_that_never_ran_is_corrected_without_a_question(open_wind
     unreachable = HsmUnreachableError(say("No connection"), say("Timeout."), say("Try again."))
     site.faults[DescribeHsms] = fail_before(unreachable)
     user = open_window(site)
-    user.turn_to(SETUP)
+    user.select_page(SETUP)
     user.click("Change cluster ID")
     user.enter_id()
     assert PlanStore(site.places).load().target.cluster_id == NEW

@@ -57,7 +57,7 @@ class Computer(RestoreGuideUser):
         self._answer_stop()
 
     def _connect_with(self, choice: str, field: str, text: str) -> None:
-        self.turn_to(CEREMONY)
+        self.select_page(CEREMONY)
         if self.controls(QPushButton, "Connect to a cluster"):
             self.click("Connect to a cluster")
         if not self.controls(QRadioButton, choice):
@@ -75,7 +75,7 @@ class Computer(RestoreGuideUser):
         self._connect_with("Executor", "Executor's destination", destination)
 
     def import_roster(self, path) -> None:
-        self.turn_to(TEAM_TAB)
+        self.select_page(TEAM_TAB)
         self.choose_from_more("Import roster", path)
         self.click("Import")
 
@@ -85,7 +85,7 @@ class Computer(RestoreGuideUser):
 
     def renew_policy(self) -> None:
         path = self.site.registrations / "rules.json"
-        self.turn_to(TEAM_TAB)
+        self.select_page(TEAM_TAB)
         self.click("Change policy")
         self.type("Your HSM user name", "admin")
         self.click_and_choose("Save file for approvers", path)
@@ -112,9 +112,9 @@ def another_computer(site: ExecutorSite, name: str) -> ExecutorSite:
 
 def hand_over_roster(source: ExecutorSite, target: ExecutorSite, cluster_id: str = "") -> None:
     target.cluster_id = cluster_id
-    keeper = target.recorded().keeper
-    proposed = keeper.review(source.roster)
-    keeper.take(proposed, proposed.to_be_named, source.roster)
+    roster_file = target.recorded().roster_file
+    proposed = roster_file.review(source.roster)
+    roster_file.take(proposed, proposed.to_be_named, source.roster)
 
 
 def done(ended) -> str:
@@ -139,7 +139,7 @@ def change_team(bot, folder, *, is_locked: bool) -> list[ExecutorSite]:
         admins.back_up()
     with Computer(bot, admins) as user:
         user.connect_directly()
-        user.turn_to(TEAM_TAB)
+        user.select_page(TEAM_TAB)
         user.remove("user4")
         admins.keys["user3"] = "fresh"
         user.select_user("user3")
@@ -186,7 +186,7 @@ def test_guide_ends_with_a_signature_and_without_the_leaver(qtbot, tmp_path, is_
         user.read("The executor only signs")
     with Computer(qtbot, admins) as user:  # 10 and 11
         user.connect_directly()
-        user.turn_to(TEAM_TAB)
+        user.select_page(TEAM_TAB)
         user.carry_out("Register user3 again", has_executor=True)
         user.remove("user4")
         roster = user.export_roster("final.json")

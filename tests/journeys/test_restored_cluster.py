@@ -36,7 +36,7 @@ def site(tmp_path) -> RestoredSite:
     return RestoredSite(tmp_path / "site")
 
 
-def said(ended) -> str:
+def output_of(ended) -> str:
     return ended.out + ended.err
 
 
@@ -52,7 +52,7 @@ def logins(site) -> list[str]:
 
 def test_messages_lead_to_a_cluster_without_the_leaver_and_the_old_key(site):
     site.change_team()
-    roster = site.recorded().keeper.load()
+    roster = site.recorded().roster_file.load()
     site.restore()
     assert site.accepts(user4="user4", user3="user3")
 
@@ -66,14 +66,14 @@ def test_messages_lead_to_a_cluster_without_the_leaver_and_the_old_key(site):
         site.keys["user3"] = wrong_key
         assert "signed with another key" in site.run(*option).err
     site.keys["user3"] = "fresh"
-    assert "Not checked" not in said(site.finish())
+    assert "Not checked" not in output_of(site.finish())
     site.apply(top=LEAVING)
 
     assert is_quiet(site.finish())
     assert site.accepts(user2="user2", user3="fresh")
     assert not site.accepts(user2="user2", user3="user3")
     assert not site.accepts(user2="user2", user4="user4")
-    assert site.recorded().keeper.load().steps == roster.steps
+    assert site.recorded().roster_file.load().steps == roster.steps
 
 
 def test_confirming_the_key_and_keeping_the_user_end_the_warnings(site):
@@ -131,9 +131,9 @@ def test_missing_key_is_generated_only_under_a_new_label(site):
     ended = site.run()
     assert ended.code == REFUSED
     assert "The restored cluster has no key later." in ended.out
-    assert site.acts().count("key_making_begun") == 2
+    assert site.event_names().count("key_making_begun") == 2
     site.apply(label="replacement")
-    assert site.acts().count("key_making_begun") == 3
+    assert site.event_names().count("key_making_begun") == 3
 
 
 def test_key_is_unchecked_again_after_a_second_restore(site):
@@ -211,7 +211,7 @@ def test_deletion_from_before_the_computer_knew_the_id_is_checked(site, is_id_fi
     if is_id_first:
         site.cluster_id = NEW
         site.write()
-        assert "user4" not in said(site.finish(*SAME))
+        assert "user4" not in output_of(site.finish(*SAME))
     site.restore()
 
     ended = site.finish(*SAME, *(["--new-hsms"] if is_id_first else []))
@@ -246,7 +246,7 @@ def test_replacement_finishes_although_the_backup_lacks_the_newcomer(site):
     plan = {"top": LEAVING, "shared": ["user2"]}
     site.apply(**plan)
     assert site.log_in().code == DONE
-    roster = site.recorded().keeper.load()
+    roster = site.recorded().roster_file.load()
     site.restore(**plan)
 
     refused = site.run(*SAME)
@@ -258,7 +258,7 @@ def test_replacement_finishes_although_the_backup_lacks_the_newcomer(site):
     assert "needs the approval of user4" in ended.err
     assert "user4" not in site.user_names()
     assert site.accepts(user1="user1", user2="user2")
-    after = site.recorded().keeper.load()
+    after = site.recorded().roster_file.load()
     assert {(it.user_id, it.key) for it in after.members} == {
         (it.user_id, it.key) for it in roster.members
     }
@@ -449,7 +449,7 @@ def test_refusal_and_every_command_with_new_hsms_mention_a_restore(site):
     assert (refused.code, refused.err.count(advice)) == (REFUSED, 1)
     accepted = site.log_in("--new-hsms")
     assert (accepted.code, accepted.err.count(advice)) == (DONE, 1)
-    assert advice not in said(site.log_in())
+    assert advice not in output_of(site.log_in())
 
     site.replace_hsms("RCN9000D-")
     payload = site.folder / "payload.txt"
@@ -494,7 +494,7 @@ def test_listing_is_judged_by_its_date_if_version_0_9_0_accepted_the_hsms(site):
     site.change_team()
     site.restore()
     recorded = ClusterRecognition(site.places, lambda: now() + timedelta(seconds=2))
-    cluster = recorded.turn_to(OLD)
+    cluster = recorded.select(OLD)
     hsms = tuple(serial.replace("RCN2342B", "RCN7781C") for serial in sorted(cluster.hsms))
     recorded.journal.record(JournalEvent.HSMS_CHANGED, old=tuple(cluster.hsms), new=hsms)
     recorded.known_clusters.update(cluster.id, lambda it: replace(it, hsms=frozenset(hsms)))
@@ -526,7 +526,9 @@ def test_reviewed_deletion_keeps_the_reason_that_was_given_with_its_request(tmp_
     site.back_up()
     site.restore("user1", "user2")
     site.finish(*SAME)
-    flow = open_setup(open_plan(site.plan).target, site.context().ports).at_tool.ceremonies()
+    flow = open_setup(
+        open_plan(site.plan).target, site.context().dependencies
+    ).commands.ceremonies()
     reviews = ReviewRequests(RequestStore(tmp_path / "requests"), flow.session.journal, now)
     deletion = DeleteUserOperation("user4", Role.CRYPTO_USER)
     with closing(flow.session):

@@ -94,7 +94,7 @@ def test_restored_executor_locks_everyone_again_and_keeps_its_rejections(tmp_pat
         assert "run executor init" in str(restored.notes[-1])
         for name in USERS:
             host.reset_password(name)
-        ended = host.init("--roster", host.folder.keeper.path)
+        ended = host.init("--roster", host.folder.roster_file.path)
         assert ended.code == DONE, ended.err
         assert not any(map(host.can_log_in, USERS))
         other = ExecutorClient(host, "other")

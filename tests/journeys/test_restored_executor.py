@@ -22,7 +22,7 @@ def test_messages_lead_to_a_working_executor_and_locked_approvers(tmp_path):
     site.keys["user3"] = "fresh"
     site.apply(top='leaving = ["user4"]', lost="user3")
     site.install()
-    policy = site.recorded().keeper.load().policy
+    policy = site.recorded().roster_file.load().policy
     site.restore(top=EXECUTOR_RULE)
 
     assert "it refuses to sign (E6)" in site.run("--wait", "0").err
@@ -64,7 +64,7 @@ def test_messages_lead_to_a_working_executor_and_locked_approvers(tmp_path):
     assert not site.accepts(site.executor.password(), user2="user2", user3="user3")
     assert not any(map(site.can_log_in, TEAM))
     assert site.executor.config().locked >= set(TEAM)
-    assert site.recorded().keeper.load().policy == policy
+    assert site.recorded().roster_file.load().policy == policy
 
 
 def test_executor_signs_only_once_the_policy_and_its_connection_have_the_new_id(tmp_path):

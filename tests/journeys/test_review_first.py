@@ -72,13 +72,13 @@ def test_request_is_reviewed_once_despite_a_restart_and_an_expired_token(
     coordinator.restart()
     coordinator.pass_time(DAY_S)
     assert coordinator.view.phrase.words == request_words
-    coordinator.press(coordinator.view.act)
+    coordinator.press(coordinator.view.main_button)
     first_words = coordinator.view.phrase.words
     transfer.send(coordinator, early)
     early.confirm(first_words)
     transfer.reply(early, coordinator)
     assert "1 of 2" in visible_text(coordinator.view)
-    assert not coordinator.view.act.isEnabled()
+    assert not coordinator.view.main_button.isEnabled()
 
     coordinator.pass_time(TOKEN_LIFE_S + 60)
     assert "The reviews are kept" in visible_text(coordinator.page.outcome)
@@ -90,7 +90,7 @@ def test_request_is_reviewed_once_despite_a_restart_and_an_expired_token(
         person.confirm(words, is_repeat=person is early)
         transfer.reply(person, coordinator)
     assert not coordinator.view.problems.isVisible(), visible_text(coordinator.view.problems)
-    coordinator.press(coordinator.view.act)
+    coordinator.press(coordinator.view.main_button)
 
     assert coordinator.page.outcome.headline.text() == "Signed and verified"
     assert [person.reviews for person in people] == [1, 1, 1]
@@ -115,14 +115,14 @@ def test_approver_enters_the_passphrase_once_to_accept_a_batch_and_once_to_confi
     assert view.headline.text() == "2 of 2 ready"
 
     coordinator.pass_time(DAY_S)
-    coordinator.press(view.act)
+    coordinator.press(view.main_button)
     view = coordinator.view
     for person in people:
         transfer.send(coordinator, person)
         person.sign_batch(view.phrase.words)
         transfer.reply(person, coordinator)
     assert not view.problems.isVisible(), visible_text(view.problems)
-    coordinator.press(view.bar.act)
+    coordinator.press(view.bar.main_button)
 
     assert [row.execution.stage.receipt.forms is not None for row in view.rows.rows] == [
         True
@@ -131,7 +131,7 @@ def test_approver_enters_the_passphrase_once_to_accept_a_batch_and_once_to_confi
 
 
 def scan_rejection(person: ApproverDriver, coordinator: CoordinatorDriver) -> None:
-    person.press(offered(person.page.trouble, "Show QR code..."))
+    person.press(offered(person.page.message_bar, "Show QR code..."))
     dialog = person.stage.dialog(RejectionCodeDialog)
     coordinator.scan(dialog.code)
     dialog.close()
@@ -169,7 +169,7 @@ def test_rejection_that_cannot_be_saved_still_reaches_the_coordinator(coordinato
     DriveTransfer().send(coordinator, person)
     other = person.stage.drive.rename(person.stage.folder / "other drive")
     person.reject("Wrong account")
-    bar = person.page.trouble
+    bar = person.page.message_bar
     assert "Rejection signed, but not saved" in visible_text(bar)
     if way == "qr code":
         scan_rejection(person, coordinator)
@@ -206,5 +206,5 @@ def test_scanning_a_qr_code_keeps_the_current_review_open_with_its_rows_still_ti
     QCoreApplication.sendPostedEvents()
     assert (page.state.path, page.review.content.is_accepted) == (reviewed, True)
     assert person.stage.outcomes() == ["waiting", "waiting"]
-    person.press(offered(page.trouble, "Open it now"))
+    person.press(offered(page.message_bar, "Open it now"))
     assert page.state.token.sheet.payload.name == "other.xml"

@@ -59,7 +59,7 @@ def test_backup_from_the_setup_restores_the_ca_on_another_computer(
     user.click("Restore CA")
 
     original, restored = (
-        authority_manager(computer.context.office).inventory().ca_infos
+        authority_manager(computer.context.setup_dependencies).inventory().ca_infos
         for computer in (setup_journey.coordinator, other_computer)
     )
     assert [ca.fingerprint for ca in restored] == [ca.fingerprint for ca in original] != []
@@ -109,7 +109,7 @@ def other_computer(qtbot, setup_journey) -> Iterator[CoordinatorComputer]:
 
 @pytest.mark.long
 def test_csr_is_signed_on_another_computer(setup_journey, other_computer):
-    manager = authority_manager(other_computer.context.office)
+    manager = authority_manager(other_computer.context.setup_dependencies)
     passphrase = Secret(setup_journey.password(CA))
     manager.make("offline", passphrase, Protection.KEYRING, Subject("Offline CA"))
     setup_journey.open()
@@ -130,7 +130,10 @@ def test_csr_is_signed_on_another_computer(setup_journey, other_computer):
 
     assert setup_journey.effort.counts == (43, 14), setup_journey.effort
     assert (
-        authority_manager(setup_journey.coordinator.context.office).inventory().ca_infos == ()
+        authority_manager(setup_journey.coordinator.context.setup_dependencies)
+        .inventory()
+        .ca_infos
+        == ()
     )
     setup_journey.check_result()
 

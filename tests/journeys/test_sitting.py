@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QAbstractButton
 
 from approver_gui.flows.approving.states import NoToken
 from tests.builders import a_service_token
-from tests.ui.base_driver import acts_of
+from tests.ui.base_driver import actions_of
 from tests.ui.findings import visible_text
 from tests.ui.stage import Stage
 
@@ -44,7 +44,7 @@ def test_opening_folder_queues_all_its_tokens(approver):
     for name in NAMES:
         approver.write_file(a_service_token(requester=name[0]), f"tokens/{name}")
     (action,) = (
-        candidate for candidate in acts_of(approver.window) if "&folder" in candidate.text()
+        candidate for candidate in actions_of(approver.window) if "&folder" in candidate.text()
     )
     approver.choose(folder)
     action.trigger()
@@ -73,15 +73,15 @@ def test_next_queued_file_opens_after_each_decision(queued):
     assert queued.page.done.next.text() == "Done"
     queued.page.done.next.click()
     assert isinstance(queued.page.state, NoToken)
-    assert queued.acts().count("token_signed") == 2
-    assert queued.acts().count("token_rejected") == 1
+    assert queued.event_names().count("token_signed") == 2
+    assert queued.event_names().count("token_rejected") == 1
     queued.open(name="next.json")  # starts a new queue
     assert [item.path.name for item in queued.page.token_queue.items] == ["next.json"]
     assert not queued.page.queue.line.isVisible()  # a single file needs no queue
 
 
 def test_no_action_or_button_approves_all_files(queued):
-    actions = acts_of(queued.window)
+    actions = actions_of(queued.window)
     buttons = queued.window.findChildren(QAbstractButton)
     labels = [control.text().lower().replace("&", "") for control in (*actions, *buttons)]
     assert len(labels) > 30
@@ -110,7 +110,7 @@ def test_unreadable_file_is_marked_and_other_files_continue(approver):
     approver.settle()
     assert isinstance(approver.page.state, NoToken)
     assert _shown(approver)[0] == "a.json: Unreadable"
-    assert "a.json: " in visible_text(approver.page.trouble)
+    assert "a.json: " in visible_text(approver.page.message_bar)
     approver.page.queue.chosen.emit(1)
     approver.settle()
     assert _current_file(approver) == "b.json"

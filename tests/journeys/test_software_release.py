@@ -12,7 +12,7 @@ from random import Random
 import pytest
 from PySide6.QtWidgets import QApplication, QComboBox, QLineEdit, QPlainTextEdit
 
-from approver_gui.flows.ceremony.operations.payload import MAX_KEPT_BYTES
+from approver_gui.flows.ceremony.operations.payload import MAX_CONTENT_BYTES
 from tests.flows.ceremony.recipients import openssl_succeeds
 from tests.journeys.setup_driver import USERS, SetupJourney
 from tests.keys.stand_ins import PASSPHRASE
@@ -36,7 +36,7 @@ def write_archives(folder: Path, version: str, dice: Random) -> None:
         archive.addfile(member, io.BytesIO(code))
     (folder / f"tool-{version}.tar.gz").write_bytes(gzip.compress(source.getvalue(), mtime=0))
     with zipfile.ZipFile(folder / f"tool-{version}-ubuntu-22.04.zip", "w") as bundle:
-        bundle.writestr(zipfile.ZipInfo("tool"), code + bytes(MAX_KEPT_BYTES))
+        bundle.writestr(zipfile.ZipInfo("tool"), code + bytes(MAX_CONTENT_BYTES))
 
 
 def checksums_of(folder: Path) -> str:

@@ -31,7 +31,7 @@ def test_approve_and_reject_dialogs_never_store_mistyped_passphrase(
 ):
     if is_unlocked:
         approver_ui.context.approving.unlock("user1", secret(HABIT))
-        approver_ui.context.look_at_lock()
+        approver_ui.context.refresh_lock()
     review = approver_ui.page.review
 
     def rejecting() -> RejectDialog:
@@ -57,7 +57,7 @@ def test_approve_and_reject_dialogs_never_store_mistyped_passphrase(
     approver_ui.settle()
     asked.close()
 
-    assert approver_ui.acts() == ["token_opened"]
+    assert approver_ui.event_names() == ["token_opened"]
     assert holding(approver_ui.folder) == []
 
 

@@ -111,14 +111,14 @@ def test_records_move_from_linux_to_windows_and_back(tmp_path):
         (first / "data" / name).write_text(name, errors="backslashreplace")
     (drive := tmp_path / "drive").mkdir()
     create, typed = ("backup", "create", "--json", "--out", drive), ("--recovery-code-fd", 0)
-    made = on_linux(first, *create).json
-    code = [made["recovery_code"]]
+    created = on_linux(first, *create).json
+    code = [created["recovery_code"]]
 
-    there = on_windows(windows, "backup", "restore", Path(made["file"]), *typed, typed=code)
+    there = on_windows(windows, "backup", "restore", Path(created["file"]), *typed, typed=code)
     assert there.code == 0, there.err
     assert on_windows(windows, "profile", "set", "0x99", "--purpose", "payments").code == 0
     assert on_windows(windows, *create).json["recovery_code"] is None
-    (again,) = set(drive.iterdir()) - {Path(made["file"])}
+    (again,) = set(drive.iterdir()) - {Path(created["file"])}
     back = on_linux(last, "backup", "restore", again, *typed, typed=code)
 
     assert back.code == 0, back.err

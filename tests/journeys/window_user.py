@@ -98,8 +98,8 @@ class WindowUser:
         """Wait until the visible text contains a pattern, and return the match."""
         return self.wait(lambda: re.search(pattern, self.text, re.MULTILINE), pattern)
 
-    def wait[T](self, look: Callable[[], T], what: str) -> T:
-        """Wait until ``look`` returns a true value while the window is idle, and return it.
+    def wait[T](self, scan: Callable[[], T], what: str) -> T:
+        """Wait until ``scan`` returns a true value while the window is idle, and return it.
 
         Polling timers are triggered early, so that the test does not wait for them.
         """
@@ -108,7 +108,7 @@ class WindowUser:
         def is_found() -> bool:
             if not self._is_idle():
                 return False
-            results[:] = [look()]
+            results[:] = [scan()]
             if not results[0]:
                 self._poll()
             return bool(results[0])

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import NoReturn
 
 from approver_gui.errors import KeyStoreError
-from approver_gui.files import read_limited, write_atomically
+from approver_gui.filesystem import read_limited, write_atomically
 from approver_gui.keys.attempts import PassphraseAttempts
 from approver_gui.keys.sealed import new_key_id
 from approver_gui.keys.store import KeyFolder, KeyStore, SecretStore
@@ -97,8 +97,8 @@ def a_store(
     folder: Path, keyring: SecretStore | None = None, clock: Clock | None = None
 ) -> KeyStore:
     """Return a key store with fast key derivation."""
-    kept = MemoryKeyring() if keyring is None else keyring
-    return KeyStore(folder / "keys", lambda: kept, clock or Clock(), FAST_ARGON2)
+    keyring_store = MemoryKeyring() if keyring is None else keyring
+    return KeyStore(folder / "keys", lambda: keyring_store, clock or Clock(), FAST_ARGON2)
 
 
 def wait_left(folder: Path, name: str, clock: Clock) -> timedelta:
@@ -138,10 +138,10 @@ def check_box(keyring: SecretStore) -> None:
     assert keyring.name
     assert keyring.get("nobody") is None
     keyring.remove("nobody")
-    for kept in (SECRET, SECRET[::-1]):
-        keyring.put("one", kept)
+    for secret in (SECRET, SECRET[::-1]):
+        keyring.put("one", secret)
         keyring.put("two", b"\0")
-        assert (keyring.get("one"), keyring.get("two")) == (kept, b"\0")
+        assert (keyring.get("one"), keyring.get("two")) == (secret, b"\0")
     keyring.remove("one")
     assert (keyring.get("one"), keyring.get("two")) == (None, b"\0")
     keyring.remove("two")

@@ -32,24 +32,24 @@ class Backend(keyring.backend.KeyringBackend):
     priority = 5.0
 
     def __init__(self) -> None:
-        self.trouble: BaseException | None = None
-        self.kept: dict[tuple[str, str], str] = {}
+        self.error: BaseException | None = None
+        self.stored: dict[tuple[str, str], str] = {}
 
     def get_password(self, service, username):
         self._work()
-        return self.kept.get((service, username))
+        return self.stored.get((service, username))
 
     def set_password(self, service, username, password):
         self._work()
-        self.kept[service, username] = password
+        self.stored[service, username] = password
 
     def delete_password(self, service, username):
         self._work()
-        del self.kept[service, username]
+        del self.stored[service, username]
 
     def _work(self):
-        if self.trouble is not None:
-            raise self.trouble
+        if self.error is not None:
+            raise self.error
 
 
 class PlaintextKeyring(Backend):
@@ -82,7 +82,7 @@ def test_secret_is_stored_under_the_application_service_name_on_this_computer_on
     vars(backend)["persist"] = "enterprise"  # would roam within a Windows domain
     KeyringStore(backend).put("id", b"secret")
     assert vars(backend)["persist"] == "local machine"
-    assert backend.kept == {(SERVICE, "id"): SECRET_WORDS}
+    assert backend.stored == {(SERVICE, "id"): SECRET_WORDS}
 
 
 def test_every_secret_store_implements_contract(tmp_path):
@@ -110,15 +110,15 @@ def test_only_the_secure_backends_of_a_chained_keyring_are_used():
     other.set_password(SERVICE, "old", SECRET_WORDS)
     store = KeyringStore(Chain(plain, good, other))
     store.put("new", SECRET)
-    assert (SERVICE, "new") in good.kept
+    assert (SERVICE, "new") in good.stored
     assert store.get("old") == b"secret"
     store.remove("old")
-    assert not plain.kept
-    assert not other.kept
+    assert not plain.stored
+    assert not other.stored
 
 
 @pytest.mark.parametrize(
-    ("trouble", "words"),
+    ("failure", "message"),
     [
         (errors.NoKeyringError("none"), "No usable keyring"),
         (errors.KeyringLocked("locked"), "The keyring is locked"),
@@ -137,32 +137,32 @@ def test_only_the_secure_backends_of_a_chained_keyring_are_used():
         ),
     ],
 )
-def test_keyring_exception_becomes_key_store_error(trouble, words):
+def test_keyring_exception_becomes_key_store_error(failure, message):
     backend = Backend()
     store = KeyringStore(backend)
-    backend.trouble = trouble
+    backend.error = failure
     for action in (
         lambda: store.get("a"),
         lambda: store.put("a", SECRET),
         lambda: store.remove("a"),
     ):
         error = refused("", action)
-        assert words in str(error)
-        assert error.__cause__ is trouble
+        assert message in str(error)
+        assert error.__cause__ is failure
 
 
 def test_keyring_errors_do_not_reveal_the_stored_secret():
     backend = Backend()
     store = KeyringStore(backend)
     for stored in ("no base64!", "\u00e4", "c2V"):
-        backend.kept[SERVICE, "a"] = stored
+        backend.stored[SERVICE, "a"] = stored
         error = refused("is damaged", lambda: store.get("a"))
         assert stored not in str(error)
         assert error.__context__ is None
-    backend.trouble = KeyError("a mistake of ours")
+    backend.error = KeyError("a mistake of ours")
     with pytest.raises(KeyError, match="a mistake of ours"):
         store.get("a")
-    backend.trouble = UnicodeDecodeError("utf-8", b"\xffsecret", 0, 1, "bad byte")
+    backend.error = UnicodeDecodeError("utf-8", b"\xffsecret", 0, 1, "bad byte")
     assert (
         refused("not the one that Approver GUI stored", lambda: store.get("a")).__cause__
         is None

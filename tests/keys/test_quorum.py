@@ -246,7 +246,7 @@ def test_requesters_are_barred_only_if_the_policy_says_so():
 
 
 @pytest.mark.parametrize(
-    ("users", "verdict", "lacking", "words"),
+    ("users", "verdict", "lacking", "message"),
     [
         (2, STOP, 3, "Locked out: 3 approvals are required, but only 2 can approve"),
         (3, DOUBT, 2, "Losing one approver would lock you out permanently: 3 approvals"),
@@ -255,10 +255,10 @@ def test_requesters_are_barred_only_if_the_policy_says_so():
         (6, GOOD, 0, "3 approvals are required and 6 can approve"),
     ],
 )
-def test_fewer_than_two_spare_approvers_are_a_risk(users, verdict, lacking, words):
+def test_fewer_than_two_spare_approvers_are_a_risk(users, verdict, lacking, message):
     quorum = planned_quorum(key(3, " ".join("abcdef"[:users])), Team((), Policy()))
     assert (quorum.verdict, quorum.lacking) == (verdict, lacking)
-    assert words in str(quorum.forecast())
+    assert message in str(quorum.forecast())
     warning = quorum.low_reserve_warning(Sentence("Key"))
     if lacking:
         assert str(warning).startswith(

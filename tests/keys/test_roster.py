@@ -106,12 +106,12 @@ def test_roster_key_is_used_to_verify_signatures_and_diagnose_bad_ones():
 
 def test_time_of_key_possession_proof_is_recorded_and_is_cleared_if_the_key_changes():
     at = datetime(2026, 3, 14, 14, 0, 0, 999, timezone(timedelta(hours=2)))
-    proved = fed().with_key(IDENT, a_key().public, "Ann").proved([IDENT], at)
+    proved = fed().with_key(USER_ID, a_key().public, "Ann").proved([USER_ID], at)
     proven = {member.user_id: member.proven_at for member in proved.members}
-    assert proven.pop(IDENT) == datetime(2026, 3, 14, 12, 0, tzinfo=UTC)
+    assert proven.pop(USER_ID) == datetime(2026, 3, 14, 12, 0, tzinfo=UTC)
     assert set(proven.values()) == {None}
-    other = proved.with_key(IDENT, None)
-    assert proved.with_key(IDENT, a_key().public) == proved
+    other = proved.with_key(USER_ID, None)
+    assert proved.with_key(USER_ID, a_key().public) == proved
     assert (other.members[2].proven_at, other.members[2].person) == (None, "Ann")
 
 
@@ -123,9 +123,9 @@ def test_with_shares_replaces_the_previous_key_sharing_data():
         fed().with_shares([("label", [], [])])
 
 
-IDENT = "crypto-user/user1"
+USER_ID = "crypto-user/user1"
 OLD = Roster((RosterUser("user1", "crypto-user", "Ann", a_key().public),))
-WITH_KEY = OLD.with_key(IDENT, another_key().public)
+WITH_KEY = OLD.with_key(USER_ID, another_key().public)
 
 
 def kinds(old, new):
@@ -141,18 +141,18 @@ def test_changed_key_is_shown_with_old_key_and_needs_confirmation():
     assert accept(changes(OLD, OLD), ()) == OLD
     proposed = changes(OLD, WITH_KEY)
     (change,) = proposed.items
-    assert (change.kind, change.user_id) == (ChangeKind.KEY_CHANGED, IDENT)
-    assert f"from {words_of(a_key())} to {words_of(another_key())}" in str(change.words)
+    assert (change.kind, change.user_id) == (ChangeKind.KEY_CHANGED, USER_ID)
+    assert f"from {words_of(a_key())} to {words_of(another_key())}" in str(change.message)
     for named in ((), ("crypto-user/user2",), ("user1",)):
         with pytest.raises(RefusedError) as refused:
             accept(proposed, named)
-        assert IDENT in str(refused.value.detail)
-    assert accept(proposed, [IDENT]) == WITH_KEY
+        assert USER_ID in str(refused.value.detail)
+    assert accept(proposed, [USER_ID]) == WITH_KEY
 
 
 def test_first_key_of_user_also_needs_confirmation():
     # Otherwise a key could be replaced in two steps: remove it, then add another.
-    without = OLD.with_key(IDENT, None)
+    without = OLD.with_key(USER_ID, None)
     assert kinds(OLD, without) == [ChangeKind.KEY_REMOVED]
     assert accept(changes(OLD, without), ()) == without
     proposed = changes(without, WITH_KEY)
@@ -164,8 +164,8 @@ def test_first_key_of_user_also_needs_confirmation():
 def test_adding_a_user_with_a_key_needs_confirmation():
     proposed, added = changes(Roster(), OLD), [ChangeKind.USER_ADDED, ChangeKind.KEY_ADDED]
     assert [change.kind for change in proposed.items] == added
-    assert "user1 is added (Ann)" in str(proposed.items[0].words)
-    assert proposed.to_be_named == {IDENT}
+    assert "user1 is added (Ann)" in str(proposed.items[0].message)
+    assert proposed.to_be_named == {USER_ID}
     admin = Roster((replace(OLD.members[0], role="admin"),))
     assert kinds(OLD, admin) == [*added, ChangeKind.USER_REMOVED]
 
@@ -175,7 +175,7 @@ def test_roster_diff_lists_users_and_key_registrations_read_from_the_cluster():
     later = fed.with_users([("user1", "crypto-user", False)])
     registration, added = ChangeKind.REGISTRATION, ChangeKind.USER_ADDED
     assert kinds(OLD, fed) == [registration, added, registration]
-    assert "no person specified" in str(changes(OLD, fed).items[1].words)
+    assert "no person specified" in str(changes(OLD, fed).items[1].message)
     assert kinds(fed, later) == [registration, ChangeKind.USER_REMOVED]
     assert changes(OLD, fed).to_be_named == set()
     assert kinds(OLD.with_users([("user1", "crypto-user", True)]), OLD) == []  # status unknown
@@ -183,10 +183,11 @@ def test_roster_diff_lists_users_and_key_registrations_read_from_the_cluster():
 
 def test_changed_person_is_shown_with_old_and_new_name():
     for person, shown in {"Bea": "Bea", "": "no one"}.items():
-        (change,) = changes(OLD, OLD.with_key(IDENT, a_key().public, person)).items
+        (change,) = changes(OLD, OLD.with_key(USER_ID, a_key().public, person)).items
         assert change.kind is ChangeKind.PERSON
         assert (
-            str(change.words) == f"The person assigned to {IDENT} changes from Ann to {shown}."
+            str(change.message)
+            == f"The person assigned to {USER_ID} changes from Ann to {shown}."
         )
 
 
@@ -195,4 +196,6 @@ def test_roster_diff_lists_changes_to_key_sharing_and_to_the_policy():
     assert kinds(OLD, shared) == [ChangeKind.SHARES]
     (change,) = changes(OLD, replace(OLD, policy=Policy(3, excludes_requester=True))).items
     assert change.kind is ChangeKind.POLICY
-    assert "needed: 3 instead of the cluster's quorum value, the requester" in str(change.words)
+    assert "needed: 3 instead of the cluster's quorum value, the requester" in str(
+        change.message
+    )

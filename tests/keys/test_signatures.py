@@ -146,7 +146,7 @@ def test_diagnose_returns_none_for_correct_signature():
 
 
 TWICE = hashlib.sha256(DIGEST).digest()
-MADE = {
+CREATED = {
     MistakeKind.PSS: [
         library_key().sign(DIGEST, PSS(MGF1(SHA256()), salt), hashed)
         for salt in (0, 32, PSS.MAX_LENGTH)
@@ -167,9 +167,9 @@ MADE = {
 }
 
 
-@pytest.mark.parametrize("kind", MADE)
+@pytest.mark.parametrize("kind", CREATED)
 def test_diagnose_identifies_each_signing_mistake(kind):
-    assert [kind_of(signature) for signature in MADE[kind]] == [kind] * len(MADE[kind])
+    assert [kind_of(signature) for signature in CREATED[kind]] == [kind] * len(CREATED[kind])
 
 
 @pytest.mark.parametrize("end", ["", "\n", "\r\n"])
@@ -195,11 +195,11 @@ def test_diagnose_names_wrong_hash_function_or_wrong_digest():
     ):
         signature = library_key().sign(DIGEST, PKCS1v15(), hash_function)
         mistake = diagnose(a_key().public, DIGEST, signature)
-        assert (mistake.kind, name in str(mistake.words)) == (MistakeKind.OTHER_HASH, True)
+        assert (mistake.kind, name in str(mistake.message)) == (MistakeKind.OTHER_HASH, True)
     other = hashlib.sha256(b"another token").digest()
     mistake = diagnose(a_key().public, DIGEST, a_key().sign(other))
     assert (mistake.kind, mistake.signed_digest) == (MistakeKind.OTHER_DIGEST, other)
-    assert " ".join(to_pgp_words(other)[:8]) in str(mistake.words)
+    assert " ".join(to_pgp_words(other)[:8]) in str(mistake.message)
 
 
 @given(st.binary(max_size=300))

@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from cryptography import x509
 
-from approver_gui.cluster import certificates as papers
+from approver_gui.cluster import certificates as cluster_certificates
 from approver_gui.cluster.chains import check_certificates
 from approver_gui.keys import simulated_hardware
 from approver_gui.keys.certifying import is_same_certificate
@@ -21,7 +21,7 @@ SERIAL = "EMBEDDED-0001"
 
 
 @pytest.fixture
-def made():
+def created():
     return fast_certificates(SERIAL, NOW)
 
 
@@ -36,8 +36,8 @@ def certificates(generated: HsmCertificates):
 # --- Structure ---
 
 
-def test_rehearsal_certificates_have_the_same_versions_and_extensions_as_real_ones(made):
-    parsed = certificates(made)
+def test_rehearsal_certificates_have_the_same_versions_and_extensions_as_real_ones(created):
+    parsed = certificates(created)
     for cert in parsed.values():
         assert cert.not_valid_before_utc == NOW - timedelta(days=1)
         assert cert.not_valid_after_utc >= NOW + timedelta(days=3650)
@@ -58,34 +58,37 @@ def test_rehearsal_certificates_have_the_same_versions_and_extensions_as_real_on
         assert limits.get_extension_for_class(x509.KeyUsage).value.key_cert_sign is is_root
 
 
-def test_every_subject_is_marked_as_rehearsal_and_matches_no_real_root(made):
-    for cert in certificates(made).values():
+def test_every_subject_is_marked_as_rehearsal_and_matches_no_real_root(created):
+    for cert in certificates(created).values():
         name = cert.subject.rfc4514_string()
         assert "OU=a rehearsal\\, not an HSM" in name
         assert "rehearsal" in name.partition("CN=")[2].lower()
-        assert not any(known.common_name in name for known in papers.KNOWN_ROOTS)
+        assert not any(known.common_name in name for known in cluster_certificates.KNOWN_ROOTS)
 
 
-def test_openssl_reads_every_certificate_and_none_includes_private_key(made):
-    for name, pem in asdict(made).items():
+def test_openssl_reads_every_certificate_and_none_includes_private_key(created):
+    for name, pem in asdict(created).items():
         assert pem.count(b"-----BEGIN ") == 1
         what = ("req" if name == "csr" else "x509", "-noout", "-subject", "-nameopt", "RFC2253")
         assert b"OU=a rehearsal" in openssl(*what, data=pem)
 
 
-def test_certificate_checks_warn_only_about_unconfirmed_roots(made):
-    assert f"CN=HSM:{SERIAL}:PARTN:1\\, for a rehearsal" in papers.describe(made.csr).subject
-    assert not {*asdict(made).values()} & {
+def test_certificate_checks_warn_only_about_unconfirmed_roots(created):
+    assert (
+        f"CN=HSM:{SERIAL}:PARTN:1\\, for a rehearsal"
+        in cluster_certificates.describe(created.csr).subject
+    )
+    assert not {*asdict(created).values()} & {
         *asdict(simulated_hardware.make(SERIAL, NOW)).values()
     }
-    whole = papers.ClusterCertificates(**asdict(made))
+    whole = cluster_certificates.ClusterCertificates(**asdict(created))
     roots = {
-        papers.RootOwner.AWS: made.aws_root,
-        papers.RootOwner.MANUFACTURER: made.manufacturer_root,
+        cluster_certificates.RootOwner.AWS: created.aws_root,
+        cluster_certificates.RootOwner.MANUFACTURER: created.manufacturer_root,
     }
-    compared = {root: papers.fingerprint(pem) for root, pem in roots.items()}
+    compared = {root: cluster_certificates.fingerprint(pem) for root, pem in roots.items()}
     for roots, warnings in ((compared, set()), ({}, {"C4"})):
-        findings = check_certificates(whole, papers.TrustedRoots(roots), NOW)
+        findings = check_certificates(whole, cluster_certificates.TrustedRoots(roots), NOW)
         assert {
             finding.check_id for finding in findings if finding.verdict is not Verdict.GOOD
         } == warnings
@@ -94,7 +97,7 @@ def test_certificate_checks_warn_only_about_unconfirmed_roots(made):
 # --- Comparison ---
 
 
-def test_certificate_comparison_ignores_only_line_endings(made):
+def test_certificate_comparison_ignores_only_line_endings(created):
     pem = issuer()
     assert is_same_certificate(pem.replace(b"\n", b"\r\n") + b"\n\n", pem)
     for other in (
@@ -103,4 +106,4 @@ def test_certificate_comparison_ignores_only_line_endings(made):
     ):
         assert not is_same_certificate(other, pem)
         assert not is_same_certificate(other, other)
-    assert not is_same_certificate(made.aws_root, pem)
+    assert not is_same_certificate(created.aws_root, pem)

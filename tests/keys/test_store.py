@@ -91,7 +91,7 @@ def test_secrets_are_stored_only_in_private_key_files_and_the_keyring(store, key
     assert PASSPHRASE.encode() not in (folder / "user1.key.json").read_bytes()
     files = {"user1.key.json", "user2.key.json", "user3.key.json", ".lock"}
     assert {path.name for path in folder.iterdir()} == files
-    assert [len(kept) for kept in set(keyring.secrets.values())] == [32, 32]
+    assert [len(secret) for secret in set(keyring.secrets.values())] == [32, 32]
 
 
 @pytest.mark.usefixtures("folder")
@@ -99,14 +99,14 @@ def test_key_stays_locked_if_keyring_secret_is_missing_or_wrong(
     store, keyring, tmp_path, clock
 ):
     (account,) = keyring.secrets
-    kept = keyring.secrets.pop(account)
+    removed_secret = keyring.secrets.pop(account)
     error = refused("a box in memory has no secret", lambda: store.unlock("user1", secret()))
     assert not isinstance(error, WrongPassphraseError)
     assert wait_left(tmp_path, "user1", clock) == timedelta()
     keyring.secrets[account] = bytes(32)
     with pytest.raises(WrongPassphraseError, match="cannot be distinguished"):
         store.unlock("user1", secret())
-    keyring.secrets[account] = kept
+    keyring.secrets[account] = removed_secret
     store.unlock("user1", secret()).close()
 
 
@@ -199,7 +199,7 @@ def test_keyring_that_fails_to_delete_or_store_secret_is_reported(tmp_path):
 
 @pytest.mark.usefixtures("folder")
 @pytest.mark.parametrize(
-    ("typed", "words"),
+    ("typed", "message"),
     [
         ("password", "Attackers try common words"),
         *(
@@ -208,10 +208,10 @@ def test_keyring_that_fails_to_delete_or_store_secret_is_reported(tmp_path):
         ),
     ],
 )
-def test_unusable_passphrase_is_rejected_for_create_import_and_change(store, typed, words):
+def test_unusable_passphrase_is_rejected_for_create_import_and_change(store, typed, message):
     bad = secret(typed)
     refused(
-        words,
+        message,
         lambda: store.create("user2", bad, KEYRING),
         lambda: store.import_pem("user2", b"", None, bad, KEYRING),
         lambda: store.change_passphrase("user1", secret(), bad),
@@ -257,7 +257,7 @@ def test_is_passphrase_does_not_count_as_a_failed_unlock_attempt(
 def test_is_passphrase_recognises_short_passphrase_of_old_key(store, tmp_path):
     old = "kx7#vq2m"
     assert len(old) == SHORTEST_IN_USE <= MIN_CHARACTERS
-    KeyFolder(tmp_path / "keys").put_in(
+    KeyFolder(tmp_path / "keys").add(
         legacy_key_file(old, key_file.UnlockFactors.PASSPHRASE_ONLY)
     )
     assert store.is_passphrase("user1", old)
@@ -310,7 +310,7 @@ def test_key_file_and_backup_are_not_interchangeable(store, folder):
         with pytest.raises(KeyStoreError, match=message):
             store.restore(data, secret(), backup.code, name, KEYRING)
     file.write_bytes(backup.data)
-    assert "The file is a backup" in str(store.inventory().troubles[0].reason)
+    assert "The file is a backup" in str(store.inventory().unusable_files[0].reason)
     refused("The file is a backup", lambda: store.unlock("user1", secret()))
 
 
@@ -389,7 +389,8 @@ def test_inventory_reports_invalid_key_files_and_leaves_them(store, folder):
     inventory = store.inventory()
     assert [key_info.name for key_info in inventory.key_infos] == ["user1"]
     assert {
-        problem.file_name.split(".")[0]: str(problem.reason) for problem in inventory.troubles
+        problem.file_name.split(".")[0]: str(problem.reason)
+        for problem in inventory.unusable_files
     } == {
         "dead": "The file is a broken link.",
         "empty": "The file does not contain the JSON of an encrypted key.",
@@ -607,6 +608,6 @@ def test_kill_at_any_step_leaves_every_remaining_key_usable(tmp_path, victim):
         store = store_in(place)
         inventory = store.inventory()
         names = [key_info.name for key_info in inventory.key_infos]
-        assert inventory.troubles == (), run
+        assert inventory.unusable_files == (), run
         assert "user1" in names or victim is delete, run
         assert all(opens(name, secret()) or opens(name, OTHER) for name in names), run

@@ -95,15 +95,15 @@ def store(tmp_path, keyring, clock):
 def with_keyring(folder, keyring):
     """Store the key ``ann``, which needs a keyring secret."""
     keyring.put(KEY_ID, KEYRING_SECRET)
-    folder.put_in(a_file(guard=UnlockFactors.KEYRING, factor=KEYRING_SECRET))
+    folder.add(a_file(guard=UnlockFactors.KEYRING, factor=KEYRING_SECRET))
 
 
 # --- The folder ---
 
 
 def test_missing_renamed_and_duplicate_keys_are_named_in_the_error(folder, tmp_path):
-    folder.put_in(a_file())
-    assert_error(TAKEN, folder.put_in, a_file())
+    folder.add(a_file())
+    assert_error(TAKEN, folder.add, a_file())
     (tmp_path / "ann.key.json").rename(tmp_path / "bob.key.json")
     missing = (
         "Key not found",
@@ -125,7 +125,7 @@ def test_name_that_is_taken_during_the_write_is_named_in_the_error(folder, monke
         raise FileExistsError(errno.EEXIST, "File exists")
 
     monkeypatch.setattr("os.link", taken)
-    assert_error(TAKEN, folder.put_in, a_file())
+    assert_error(TAKEN, folder.add, a_file())
 
 
 def test_folder_error_has_the_path_and_the_reason(folder, tmp_path):
@@ -139,7 +139,7 @@ def test_folder_error_has_the_path_and_the_reason(folder, tmp_path):
 
 
 def test_key_file_that_changed_since_it_was_read_is_not_replaced(folder):
-    folder.put_in(current := a_file())
+    folder.add(current := a_file())
     expected = (
         "The key file has changed",
         "Another window changed the key 'ann', so it was not overwritten.",
@@ -158,7 +158,7 @@ def test_entries_are_sorted_by_key_name_not_by_file_name(folder, tmp_path):
 
 @pytest.mark.parametrize("is_deleted", [False, True])
 def test_change_removes_only_temporary_files_that_may_be_keys(folder, tmp_path, is_deleted):
-    folder.put_in(file := a_file())
+    folder.add(file := a_file())
     start = key_file.dump(file)[:60]
     contents = {"key": start, "unreadable": bytes(70_000), "counter": b'{"failures": 1}'}
     for name, data in contents.items():
@@ -166,7 +166,7 @@ def test_change_removes_only_temporary_files_that_may_be_keys(folder, tmp_path, 
     (tmp_path / ".approver-gui-folder.part").mkdir()
     (tmp_path / "copy.part").write_bytes(start)
     if is_deleted:
-        folder.take_out("ann")
+        folder.remove("ann")
     else:
         folder.replace(file, a_file())
     left = {path.stem for path in tmp_path.glob("*.part")}
@@ -176,7 +176,7 @@ def test_change_removes_only_temporary_files_that_may_be_keys(folder, tmp_path, 
 def test_folder_may_hold_a_header_if_its_file_matches_or_is_unreadable(folder, tmp_path):
     header = a_file().header
     assert (folder.has("ann"), folder.may_hold(header)) == (False, False)
-    folder.put_in(a_file())
+    folder.add(a_file())
     assert (folder.has("ann"), folder.may_hold(header)) == (True, True)
     assert folder.may_hold(replace(header, key_id="0b" * 16)) is False
     (tmp_path / "ann.key.json").write_bytes(b"damaged")
@@ -301,7 +301,7 @@ def test_delete_warns_if_the_keyring_secret_remains(store, keyring):
 def test_failed_write_is_reported_even_if_the_keyring_then_fails_too(tmp_path, folder, clock):
     class FailingKeyring(MemoryKeyring):
         def get(self, account):
-            folder.put_in(a_file())  # as another window would
+            folder.add(a_file())  # as another window would
             self.is_broken = True
             return self.secrets[account]
 
@@ -373,7 +373,7 @@ def test_key_is_validated_when_it_is_restored_but_not_at_each_unlock(store, fold
     backup = a_file("ann", UnlockFactors.RECOVERY_CODE, parse_code(CODE), unsound)
     with pytest.raises(KeyStoreError, match="do not form a valid"):
         store.restore(key_file.dump(backup), secret(), CODE, None, KEYRING)
-    folder.put_in(a_file(key=unsound))
+    folder.add(a_file(key=unsound))
     assert store.unlock("ann", secret()).key_info == info_of(PASSPHRASE_ONLY)
 
 
@@ -381,7 +381,7 @@ def test_key_is_validated_when_it_is_restored_but_not_at_each_unlock(store, fold
 
 
 def test_wrong_passphrases_are_delayed_from_the_third_one(store, folder, keyring):
-    folder.put_in(a_file())
+    folder.add(a_file())
     keyring.is_broken = True
     wrong = (
         "Wrong passphrase",
@@ -414,7 +414,7 @@ def test_delay_that_another_window_starts_meanwhile_applies(store, keyring, tmp_
 
 
 def test_texts_have_their_own_counter_unless_they_are_too_short(store, folder, tmp_path):
-    folder.put_in(a_file())
+    folder.add(a_file())
     for text, counters in (("7 chars", []), ("8 chars.", ["ann.texts.json"])):
         assert store.is_passphrase("ann", text) is False
         assert [path.name for path in tmp_path.glob("ann.*s.json")] == counters
@@ -429,8 +429,8 @@ class FakeCard:
     def __init__(self):
         self.calls = []
 
-    def unlock(self, serial, ident, pin, **_key):
-        self.calls.append((serial, ident, pin))
+    def unlock(self, serial, key_id, pin, **_key):
+        self.calls.append((serial, key_id, pin))
 
     def sign(self, data):
         assert data == digest_info("sha256", DIGEST)
@@ -447,15 +447,13 @@ def card_store(tmp_path, clock):
     store = KeyStore(
         tmp_path, no_keyring, clock, FAST_ARGON2, connect_card=lambda _module: card
     )
-    store.on_cards.put_in(
-        SmartCardKey("ann", NOW, "card.so", "S1", "Card", "01", a_key().public)
-    )
+    store.on_cards.add(SmartCardKey("ann", NOW, "card.so", "S1", "Card", "01", a_key().public))
     return store, card
 
 
 def test_smart_card_key_is_listed_by_name_and_signs_until_it_is_closed(card_store, folder):
     store, card = card_store
-    folder.put_in(a_file("bob"))
+    folder.add(a_file("bob"))
     assert store.key_infos() == (
         info_of(Protection("card")),
         info_of(PASSPHRASE_ONLY, name="bob"),
@@ -478,7 +476,7 @@ def test_smart_card_key_has_no_file_to_change_and_stays_on_its_card(card_store, 
     assert_error(expected, store.backup, "ann", secret())
     assert_error(expected, store.change_passphrase, "ann", secret(), OTHER)
     assert_error(TAKEN, store.create, "ann", secret(), PASSPHRASE_ONLY)
-    folder.put_in(a_file())
+    folder.add(a_file())
     assert (store.is_passphrase("ann", PASSPHRASE), card.calls) == (False, [])
     assert str(store.delete("ann")).endswith("remains on its smart card.")
     assert store.key_infos() == (info_of(PASSPHRASE_ONLY),)

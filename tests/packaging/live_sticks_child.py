@@ -34,7 +34,7 @@ def main() -> None:
     device = Path(sys.argv[1]).name
     volumes = [Volume(device, device, "1", "ext4", "KE YS")]
     drives = Sticks(lambda _message: None, lambda: iter(volumes))
-    drives.look()
+    drives.scan()
     (place,) = drives.places
     results = {"name": place.name, "at first": can_write(place / "a")}
     home = drives.make_home(place, journal)
@@ -42,7 +42,7 @@ def main() -> None:
     results["beside home"] = can_write(place / "a")
     results["journal"] = can_write(home / "state/a") and (journal / "a").exists()
     volumes[:] = [Volume(device, device, "2", "ext4", "KE YS")]  # unplugged and reinserted
-    drives.look()
+    drives.scan()
     results["home again"] = can_write(home / "b")
     drives.open_for_writing(place)  # as for a backup on the drive with the keys
     results["after backup"] = all(
@@ -56,7 +56,7 @@ def main() -> None:
     drives.release_all()
     results["left"] = device in Path("/proc/self/mountinfo").read_text("utf-8")
     volumes[:] = [Volume(device, device, "3", "ext4", "KE YS")]
-    drives.look()
+    drives.scan()
     drives.open_for_writing(place)
     results["whole"] = can_write(place / "a")
     drives.release(place)

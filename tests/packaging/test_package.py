@@ -21,8 +21,8 @@ from deb.package import TEMPLATES, TREE, About, add_manual, close, dress
 from release import icu
 from release.bill import bill
 from release.package import facts, sign
-from release.tree import _KEPT, is_kept, pinned
-from windows.package import KEPT as KEPT_ON_WINDOWS
+from release.tree import _INCLUDED, is_kept, pinned
+from windows.package import INCLUDED as INCLUDED_ON_WINDOWS
 
 from approver_gui import __version__
 from approver_gui.cli.command_line import COMMANDS, command_parser
@@ -49,7 +49,7 @@ def test_pinned_requirements_do_not_depend_on_build_host():
 
 
 def test_package_keeps_only_files_needed_at_run_time():
-    kept = (
+    included = (
         "PySide6/QtCore.abi3.so",
         "PySide6/Qt/lib/libQt6Widgets.so.6",
         "PySide6/Qt/plugins/platforms/libqxcb.so",
@@ -72,12 +72,12 @@ def test_package_keeps_only_files_needed_at_run_time():
         "keyring-25.7.0.dist-info/RECORD",
         "keyring-25.7.0.dist-info/direct_url.json",
     )
-    assert [name for name in (*kept, *gone) if is_kept(name)] == list(kept)
+    assert [name for name in (*included, *gone) if is_kept(name)] == list(included)
 
 
 def test_every_qt_keep_pattern_matches_a_file():
     (folder,) = PySide6.__path__
-    assert [rule for rule in _KEPT["PySide6"] if not list(Path(folder).glob(rule))] == []
+    assert [rule for rule in _INCLUDED["PySide6"] if not list(Path(folder).glob(rule))] == []
 
 
 _USE_CRYPTO = """
@@ -92,11 +92,15 @@ print(ed25519ph.verifies(public, bytes(64), ed25519ph.sign(bytes(32), bytes(64))
 """
 
 
-@pytest.mark.parametrize("kept", [_KEPT, KEPT_ON_WINDOWS], ids=["Debian", "Windows"])
-def test_packaged_pycryptodome_files_are_enough_for_transactions_and_ed25519ph(tmp_path, kept):
+@pytest.mark.parametrize(
+    "included", [_INCLUDED, INCLUDED_ON_WINDOWS], ids=["Debian", "Windows"]
+)
+def test_packaged_pycryptodome_files_are_enough_for_transactions_and_ed25519ph(
+    tmp_path, included
+):
     packages = Path(Crypto.__file__).parents[1]
     for path in (*packages.glob("Crypto/**/*.*"), Path(_cffi_backend.__file__)):
-        if is_kept(name := path.relative_to(packages).as_posix(), kept):
+        if is_kept(name := path.relative_to(packages).as_posix(), included):
             (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
             shutil.copyfile(path, tmp_path / name)
     command = [sys.executable, "-ISBc", _USE_CRYPTO, tmp_path, ROOT]
@@ -114,9 +118,9 @@ def test_sample_transactions_have_the_senders_expected_by_the_installation_check
 
 
 def test_package_keeps_only_icu_data_that_qt_needs():
-    kept = ("coll/root.res", "uemoji.icu", "nfkc.nrm", "root.res", "zoneinfo64.res")
+    included = ("coll/root.res", "uemoji.icu", "nfkc.nrm", "root.res", "zoneinfo64.res")
     gone = ("curr/de.res", "brkitr/root.res", "ibm-1047_P100-1995.cnv", "fr.res")
-    assert [name for name in (*kept, *gone) if icu.is_kept(name)] == list(kept)
+    assert [name for name in (*included, *gone) if icu.is_kept(name)] == list(included)
 
 
 # --- Debian package ---

@@ -66,7 +66,7 @@ def test_each_field_type_has_expected_json_form():
 
 
 @pytest.mark.parametrize(
-    ("name", "value", "where", "words"),
+    ("name", "value", "where", "message"),
     [
         ("people", {}, "people", "expected a JSON array"),
         ("people", [{}] * 3, "people", "expected a list of at most 2 items"),
@@ -89,11 +89,11 @@ def test_each_field_type_has_expected_json_form():
         ("garden", 1, "", "the field garden is unknown"),
     ],
 )
-def test_invalid_field_is_rejected_with_its_location(name, value, where, words):
+def test_invalid_field_is_rejected_with_its_location(name, value, where, message):
     with pytest.raises(records.RecordError) as refused:
         records.read(House, {**PLAIN, name: value})
     assert refused.value.where == where
-    assert words in str(refused.value.what)
+    assert message in str(refused.value.what)
 
 
 def test_load_rejects_other_formats_and_deeply_nested_values():

@@ -328,8 +328,8 @@ def salaries(count: int = 4, **raised: str) -> bytes:
     """Return a salary table as CSV in the German spreadsheet format."""
     lines = [f"P{n:05};Person {n};{2000 + n % 900},50" for n in range(1, count + 1)]
     changed = [f"{employee};Person {int(employee[1:])};{to}" for employee, to in raised.items()]
-    kept = [line for line in lines if line.partition(";")[0] not in raised]
-    return "\r\n".join(["Nr;Name;Betrag", *sorted(kept + changed), ""]).encode("utf-8-sig")
+    remaining = [line for line in lines if line.partition(";")[0] not in raised]
+    return "\r\n".join(["Nr;Name;Betrag", *sorted(remaining + changed), ""]).encode("utf-8-sig")
 
 
 def a_letter() -> bytes:

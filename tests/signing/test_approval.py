@@ -38,7 +38,7 @@ TOKENS = {
 }
 
 
-class Harness:
+class SigningHarness:
     """A fake signing key and a fake log, both of which can be made to fail.
 
     Calls to both are recorded in one list, so that tests can check their order.
@@ -72,7 +72,7 @@ class Harness:
 
 @pytest.mark.parametrize("kind", TOKENS)
 def test_approve_logs_the_decision_then_signs_then_logs_the_signature(kind):
-    approver, token = Harness(), TOKENS[kind]
+    approver, token = SigningHarness(), TOKENS[kind]
     signed, over_statement = approver.approve(token, STATEMENT)
     assert approver.calls == [Event.DECIDED, *digests(token), STATEMENT, Event.SIGNED]
     assert digests(signed) == digests(token)
@@ -98,7 +98,7 @@ BODY_FORMS = {
 @pytest.mark.parametrize("form", BODY_FORMS)
 @pytest.mark.parametrize("kind", TOKENS)
 def test_approve_refuses_sheet_of_another_token(kind, form):
-    approver, sheet = Harness(), encoding(BODY_FORMS[form](a_sheet_body(b"x" * 32)))
+    approver, sheet = SigningHarness(), encoding(BODY_FORMS[form](a_sheet_body(b"x" * 32)))
     overruled = replace(ACKNOWLEDGED, overrule="I am sure")
     with pytest.raises(RefusedError, match="sheet"):
         approver.approve(TOKENS[kind], sheet, decision=overruled)
@@ -111,14 +111,14 @@ def test_approve_refuses_sheet_of_another_token(kind, form):
 def test_approve_refuses_sheet_without_readable_token_digest(damage):
     body = a_sheet_body(TOKENS["service"].digest).replace(*damage)
     with pytest.raises(RefusedError, match="sheet"):
-        Harness().approve(statement=encoding(body))
+        SigningHarness().approve(statement=encoding(body))
 
 
 def test_approve_compares_sheet_with_the_digest_that_it_signs():
     token = replace(TOKENS["service"], digest=b"x" * 32)
     sheet = encoding(a_sheet_body(TOKENS["service"].digest))
     with pytest.raises(RefusedError, match="sheet"):
-        Harness().approve(token, sheet, decision=replace(DECISION, overrule="I am sure"))
+        SigningHarness().approve(token, sheet, decision=replace(DECISION, overrule="I am sure"))
 
 
 @pytest.mark.parametrize(
@@ -133,11 +133,11 @@ def test_approve_compares_sheet_with_the_digest_that_it_signs():
     ids=[*BODY_FORMS, "other predicate", "other payload type", "text", "list"],
 )
 def test_approve_signs_matching_sheet_and_other_statements(statement):
-    assert Harness().approve(statement=statement)[1] == a_key().sign_sheet(statement)
+    assert SigningHarness().approve(statement=statement)[1] == a_key().sign_sheet(statement)
 
 
 def test_approve_appends_to_existing_approvals():
-    signed, over_statement = Harness().approve()
+    signed, over_statement = SigningHarness().approve()
     others, ours = signed.approvals
     assert others == an_approval("user2")
     assert (ours.username, ours.role) == ("user1", "crypto-user")
@@ -147,13 +147,13 @@ def test_approve_appends_to_existing_approvals():
 
 def test_approve_signs_each_entry_over_its_own_digest():
     for token in (TOKENS["registration"], TOKENS["login"]):
-        signed, _ = Harness().approve(token)
+        signed, _ = SigningHarness().approve(token)
         signatures = [entry.signature for entry in signed.entries]
         assert signatures == list(map(a_key().sign, digests(token)))
 
 
 def test_statement_can_be_approved_without_token():
-    approver = Harness()
+    approver = SigningHarness()
     assert approver.approve(None, STATEMENT) == (None, a_key().sign_sheet(STATEMENT))
     assert approver.calls == [Event.DECIDED, STATEMENT, Event.SIGNED]
 
@@ -161,7 +161,7 @@ def test_statement_can_be_approved_without_token():
 def test_approve_requires_findings():
     with pytest.raises(TypeError, match="findings"):
         approve(TOKENS["service"], None, decision=DECISION, key=a_key(), log=print)
-    approver = Harness()
+    approver = SigningHarness()
     with pytest.raises(ValueError, match="has not been checked"):
         approver.approve(findings=())
     assert approver.calls == []
@@ -186,7 +186,7 @@ def test_approve_requires_findings():
 def test_approve_refuses_unless_warnings_are_acknowledged_and_stops_are_overruled(
     findings, typed, may_sign
 ):
-    approver = Harness()
+    approver = SigningHarness()
     if may_sign:
         approver.approve(findings=findings, decision=replace(DECISION, **typed))
         assert approver.calls[-1] is Event.SIGNED
@@ -197,7 +197,7 @@ def test_approve_refuses_unless_warnings_are_acknowledged_and_stops_are_overrule
 
 
 def test_approve_runs_the_checks_again_even_if_the_caller_passes_good_findings():
-    approver, altered = Harness(), a_service_token(digest=bytes(32))
+    approver, altered = SigningHarness(), a_service_token(digest=bytes(32))
     for token, decision in ((altered, ACKNOWLEDGED), (TOKENS["login"], DECISION)):
         with pytest.raises(RefusedError):
             approver.approve(token, findings=GOOD, decision=decision)
@@ -212,7 +212,7 @@ def test_reason_needs_at_least_three_characters_that_are_not_all_the_same():
 
 
 def test_approve_rejects_invalid_hsm_user_name_or_role():
-    approver, role = Harness(), "neither crypto-user nor admin"
+    approver, role = SigningHarness(), "neither crypto-user nor admin"
     for edited, message in (
         ({"username": ""}, "must be 1 to 31 .* Found: Nothing"),
         ({"username": "u" * 32}, "must be 1 to 31"),
@@ -230,7 +230,7 @@ def test_approve_rejects_invalid_hsm_user_name_or_role():
 
 @pytest.mark.parametrize("event", Event)
 def test_approve_aborts_if_event_cannot_be_logged(event):
-    approver = Harness(refuses=event)
+    approver = SigningHarness(refuses=event)
     with pytest.raises(OSError, match="full"):
         approver.approve(statement=STATEMENT)
     assert event not in approver.calls
@@ -239,7 +239,7 @@ def test_approve_aborts_if_event_cannot_be_logged(event):
 
 @pytest.mark.parametrize("wrong", ["digests_by", "sheets_by"])
 def test_bad_signature_is_rejected_and_error_names_the_key(wrong):
-    approver = Harness(**{wrong: another_key})
+    approver = SigningHarness(**{wrong: another_key})
     with pytest.raises(BadSignatureError, match="key mine does not verify"):
         approver.approve(statement=STATEMENT)
     assert Event.SIGNED not in approver.calls
@@ -250,13 +250,15 @@ def test_bad_signature_is_rejected_and_error_names_the_key(wrong):
 
 @pytest.mark.parametrize("kind", TOKENS)
 def test_output_of_signed_file_can_be_parsed_back_into_the_same_token(kind):
-    signed, _ = Harness().approve(TOKENS[kind])
+    signed, _ = SigningHarness().approve(TOKENS[kind])
     assert parse(signed_file(signed, DECISION, a_key().public)) == signed
 
 
 def test_signed_file_is_refused_unless_the_signer_has_signed_every_entry():
-    login, _ = Harness().approve(TOKENS["login"])
-    under_another_name, _ = Harness().approve(decision=replace(DECISION, username="user3"))
+    login, _ = SigningHarness().approve(TOKENS["login"])
+    under_another_name, _ = SigningHarness().approve(
+        decision=replace(DECISION, username="user3")
+    )
     invalid_tokens = [
         TOKENS["service"],
         a_service_token(approvals=[an_approval("user1")]),
@@ -274,7 +276,7 @@ def test_signed_file_is_refused_unless_the_signer_has_signed_every_entry():
 
 
 def test_signed_file_verifies_the_serialised_bytes_instead_of_the_token_in_memory():
-    signed, _ = Harness().approve()
+    signed, _ = SigningHarness().approve()
     (*others, ours) = signed.approvals
     without_place = replace(ours, frame='{"username":null}')
     with pytest.raises(TokenFileError, match="signature: the field is missing"):

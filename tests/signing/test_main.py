@@ -37,7 +37,7 @@ OPEN = ("Passphrase of key mine", PASSPHRASE)
 
 
 @dataclass
-class Harness:
+class StandaloneHarness:
     """A folder with a token and one key file for each protection type."""
 
     folder: Path
@@ -74,7 +74,7 @@ def approver(tmp_path):
         header = KeyFileHeader("mine", made_at, a_key().public, guard, "0" * 32)
         sealed = encrypt_key(a_key(), header, secret(), factor, FAST_ARGON2)
         (tmp_path / f"{guard.name}.json").write_bytes(dump(sealed))
-    return Harness(tmp_path)
+    return StandaloneHarness(tmp_path)
 
 
 def test_review_without_key_prints_findings_and_signs_nothing(approver):

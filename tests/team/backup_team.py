@@ -178,8 +178,8 @@ class BackupTeam(Team):
     def _undone(self, name: str) -> Iterator[dict]:
         """Undo a block's changes to a home and the places. Yields the files that it adds."""
         folders = [self.computers[name].home.folder, *(it.path for it in self.ledger.places)]
-        kept, added = self._new_folder("undo"), {}
-        copies = [shutil.copytree(it, kept / str(at)) for at, it in enumerate(folders)]
+        stored, added = self._new_folder("undo"), {}
+        copies = [shutil.copytree(it, stored / str(at)) for at, it in enumerate(folders)]
         self.ledger.read_places()
         yield added
         self.computers[name].shut_down()

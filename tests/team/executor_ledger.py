@@ -95,7 +95,7 @@ class ExecutorLedger:
             handouts.index(token) > handouts.index(rejected),
         )
 
-    def standing(self, payload: str) -> list[Reply]:
+    def active_rejections(self, payload: str) -> list[Reply]:
         """Return the delivered rejections whose user has approved no later token."""
         replies = self._ledger.replies
         consents = [r for r in replies if r.handout.payload == payload and not r.rejection]

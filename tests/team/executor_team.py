@@ -7,7 +7,7 @@ from functools import partial
 from pathlib import Path
 
 from tests.team.computers.coordinator import CoordinatorComputer, Installation, TeamCluster
-from tests.team.computers.executor import ExecutorComputer, PolicyOffice
+from tests.team.computers.executor import ExecutorComputer, PolicyAuthor
 from tests.team.executor_ledger import HOST, Edition, ExecutorLedger, Forgery, Rules
 from tests.team.ledger import (
     APPROVERS,
@@ -39,8 +39,8 @@ class ExecutorTeam(Team):
     def __init__(self, folder: Path, *, rejection_blocks: bool, shares_mount: bool) -> None:
         super().__init__(folder, rejection_blocks=rejection_blocks, shares_mount=shares_mount)
         self._signatures: list[tuple[Handout, set[str], Edition, list[Reply]]] = []
-        self._office = PolicyOffice(self._home(folder / "office"), self._first_roster)
-        first = Edition(1, Rules(), self._office.change(Rules(), _BOARD))
+        self._policy_author = PolicyAuthor(self._home(folder / "office"), self._first_roster)
+        first = Edition(1, Rules(), self._policy_author.change(Rules(), _BOARD))
         self.facts = ExecutorLedger(self.ledger, first)
         self._host.install(first.path)
         for computer in self.coordinators.values():
@@ -57,7 +57,7 @@ class ExecutorTeam(Team):
             )
             for name in REQUESTERS
         }
-        self._first_roster = computers["north"].roster_keeper()
+        self._first_roster = computers["north"].roster_file()
         return computers
 
     def _begin(self, sentence: str) -> None:
@@ -75,7 +75,9 @@ class ExecutorTeam(Team):
         """Have a policy approved. Nobody has the new roster yet."""
         latest = self.facts.editions[-1]
         if rules != latest.rules:
-            edition = Edition(latest.number + 1, rules, self._office.change(rules, _BOARD))
+            edition = Edition(
+                latest.number + 1, rules, self._policy_author.change(rules, _BOARD)
+            )
             self._begin(f"{edition} is approved")
             self.facts.editions.append(edition)
 
@@ -96,7 +98,7 @@ class ExecutorTeam(Team):
         keys = {Forgery.TOO_FEW_KEYS: latest.rules.needed - 1, Forgery.ONE_KEY_BEFORE: 1}
         signers = _BOARD[: keys.get(forgery, 0)]
         rules = Rules(required=signers[:1] or (OWNER,)) if latest.rules == Rules() else Rules()
-        path = self._office.forge(rules, forgery, signers, is_alone=is_alone)
+        path = self._policy_author.forge(rules, forgery, signers, is_alone=is_alone)
         is_pinned, output = self._host.pin(path)
         self.require(not is_pinned, ExecutorInvariant.FORGERY_IS_REFUSED, output)
 
@@ -120,13 +122,15 @@ class ExecutorTeam(Team):
     def issue_token(
         self, job: Job, front_end: FrontEnd, places: Sequence[Place], *, overrides: bool = False
     ) -> None:
-        standing = [r for name in job.subject.payloads for r in self.facts.standing(name)]
+        active = [
+            r for name in job.subject.payloads for r in self.facts.active_rejections(name)
+        ]
         super().issue_token(job, front_end, places, overrides=overrides)
         if job.is_open:
             self._note_read(job.coordinator)
             command = self.attempts[job].command
             shown = command.output if command else self.coordinators[job.coordinator].with_token
-            for reply in standing:
+            for reply in active:
                 self.require(
                     reply.rejection in shown,
                     ExecutorInvariant.REJECTION_IS_SHOWN,
@@ -140,7 +144,9 @@ class ExecutorTeam(Team):
         super()._on_sign(approval)
         facts, token = self.facts, self.ledger.handout_of(token_digest(approval))
         signers = signers_of(approval) & {reply.approver for reply in facts.consents(token)}
-        self._signatures.append((token, signers, facts.pinned, facts.standing(token.payload)))
+        self._signatures.append(
+            (token, signers, facts.pinned, facts.active_rejections(token.payload))
+        )
         facts.signatures.append(token)
         facts.ended |= facts.ended_by(token, signers)
 
@@ -150,16 +156,16 @@ class ExecutorTeam(Team):
 
     def _check_signatures(self) -> None:
         while self._signatures:
-            token, signers, pinned, standing = self._signatures.pop()
+            token, signers, pinned, active = self._signatures.pop()
             self.require(
                 pinned.rules.are_met(signers, token.job.coordinator),
                 ExecutorInvariant.POLICY_IS_MET,
                 f"{token} was signed with the approvals of {sorted(signers)} under {pinned}",
             )
             self.require(
-                not standing,
+                not active,
                 ExecutorInvariant.REJECTION_BINDS,
-                f"{token} was signed despite {standing}",
+                f"{token} was signed despite {active}",
             )
 
     def sign_with(self, job: Job, front_end: FrontEnd, approvers: Sequence[str]) -> None:

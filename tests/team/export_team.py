@@ -40,7 +40,7 @@ class ExportInvariant(Enum):
 @dataclass(frozen=True)
 class Backup:
     file: BackupFile
-    made: Span
+    created_at: Span
     recorded: frozenset[Signature]
 
 
@@ -151,7 +151,7 @@ class ExportTeam(Team):
             self._note_restore(backup, ended, "on a new computer")
             return
         self.computer.run_public_key()
-        roster = self.coordinators["south"].roster_keeper().path
+        roster = self.coordinators["south"].roster_file().path
         self.computer.import_roster(roster, confirms_keys=True)
         self._recorded, self.backups, self._journal_start = set(), [], self.clock()
         self._losses.append(Span(self._beginning, self.clock()))
@@ -159,8 +159,8 @@ class ExportTeam(Team):
 
     def _note_restore(self, backup: Backup, ended, place: str) -> None:
         self.require(ended.code == 0, ExportInvariant.RESTORE_SUCCEEDS, ended.err)
-        self._recorded, self._journal_start = {*backup.recorded}, backup.made.start
-        self._losses.append(Span(backup.made.end, self.clock()))
+        self._recorded, self._journal_start = {*backup.recorded}, backup.created_at.start
+        self._losses.append(Span(backup.created_at.end, self.clock()))
         self.counts[f"restores {place}"] += 1
 
     def _switch_off(self) -> None:
@@ -190,10 +190,10 @@ class ExportTeam(Team):
     def _export(self, period: Span) -> Export:
         self._begin(f"{period} is exported")
         out, dates = self._new_path("export"), (period.start.date(), period.end.date())
-        made = self.computer.home.run(
+        exported = self.computer.home.run(
             "report", "--from", dates[0], "--to", dates[1], "--out", out
         )
-        assert out.exists(), made.err
+        assert out.exists(), exported.err
         ended = self._home(self._folder / "auditor").run("report", "--verify", out, "--json")
         export = Export(out, period, ended.code, ended.json)
         self.counts["exports"] += 1
@@ -213,10 +213,12 @@ class ExportTeam(Team):
             ExportInvariant.HONEST_VERIFIES,
             export,
         )
-        made = {signature.token for signature in self.signatures}
+        signed_tokens = {signature.token for signature in self.signatures}
         for row in export.rows:
             if row.is_done and row.token:
-                self.require(row.token in made, ExportInvariant.DONE_WAS_SIGNED, export)
+                self.require(
+                    row.token in signed_tokens, ExportInvariant.DONE_WAS_SIGNED, export
+                )
         for gap in export.gaps:
             losses = [it for it in self._losses if it.overlaps(export.period)]
             self.require(

@@ -189,7 +189,7 @@ class TeamMachine(RuleBasedStateMachine):
             team.deliver(delayed, by_hand=False)
         for reply in self.ledger.replies if job.signed else ():
             if reply.handout.job is job and reply.approver not in plan.quorum:
-                team.look(reply.approver, [reply.folder.place])
+                team.scan_places(reply.approver, [reply.folder.place])
         if (
             plan.receipt
             and tokens
@@ -312,7 +312,7 @@ class TeamMachine(RuleBasedStateMachine):
     @rule(name=approvers | coordinators, places=connected)
     def move_drives(self, name, places):
         self.team.connect_only(self.places(places), name)
-        self.team.scan(name) if name in REQUESTERS else self.team.look(name)
+        self.team.scan(name) if name in REQUESTERS else self.team.scan_places(name)
 
     @precondition(lambda self: self.ledger.receipts)
     @rule(receipt=choices, reply=choices, route=st.sampled_from(Route), is_false=st.booleans())
@@ -341,7 +341,7 @@ class TeamMachine(RuleBasedStateMachine):
             self.team.restart(reply.approver)
         if by_code:
             self.team.show_reply_code(reply)
-        self.team.look(reply.approver, [reply.folder.place])
+        self.team.scan_places(reply.approver, [reply.folder.place])
 
     @rule(name=approvers | coordinators)
     def restart(self, name):

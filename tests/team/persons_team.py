@@ -124,7 +124,7 @@ class PersonsTeam:
         accounts = sorted(self.ledger.accounts.items())
         return [Signer(user, key) for user, key in accounts if role in ("", role_of(user))]
 
-    def _look(self, computer: str) -> None:
+    def _check_computer(self, computer: str) -> None:
         """Note the cluster's users, which a connected computer can see."""
         self.ledger.note_accounts(self._console.registered_keys(self._key_names))
         self.ledger.note_users(computer, self.users)
@@ -132,7 +132,7 @@ class PersonsTeam:
     def log_in(self, computer: str) -> None:
         self._begin(f"{computer} logs in")
         self.computers[computer].log_in("admin").session.close()
-        self._look(computer)
+        self._check_computer(computer)
 
     # --- Rosters and policies ---
 
@@ -202,7 +202,7 @@ class PersonsTeam:
         machine = self.computers[computer]
         machine.edit_persons(persons) if edits else machine.assign_persons(persons)
         if not edits:
-            self._look(computer)
+            self._check_computer(computer)
         self._note("persons are named")
         created = self._judge_policies(computer, set(), "")
         self.require(not created, PersonsInvariant.CHANGE_MEETS_POLICY, created)
@@ -263,7 +263,7 @@ class PersonsTeam:
     def reject(self, computer: str, payload: str, signer: Signer) -> None:
         self._begin(f"{computer}: {signer} rejects {payload}")
         command, token = self.computers[computer].run_payment(payload, overrides=False)
-        self._look(computer)
+        self._check_computer(computer)
         if command.code is None:
             reject(token, signer, reason := f"Objection {len(self.story):03}", self.clock())
             command.poll()
@@ -296,7 +296,7 @@ class PersonsTeam:
         ledger, terms = self.ledger, self.ledger.held[computer]
         self._begin(f"{computer}: {signers} approve {payload}, {overrides=}")
         command, token = self.computers[computer].run_payment(payload, overrides=overrides)
-        self._look(computer)
+        self._check_computer(computer)
         if command.code is None:
             approve(token, signers)
             command.poll()
@@ -309,15 +309,15 @@ class PersonsTeam:
             is_met = terms.allow_operation(keys)
             self.require(is_met, PersonsInvariant.SIGNATURE_MEETS_POLICY, detail)
         if (computer, payload) in ledger.rejections:
-            standing = ledger.rejections[computer, payload]
-            standing -= {it.key for it in signers}
-            names = {it.user for it in ledger.leavers if it.key in standing}
+            active = ledger.rejections[computer, payload]
+            active -= {it.key for it in signers}
+            names = {it.user for it in ledger.leavers if it.key in active}
             is_heir = any(it.user in names for it in signers)
             self._note("a rejecter's name approves with a new key", happened=is_heir)
-            is_bound = not (standing and is_signed) or overrides
-            self.require(is_bound, PersonsInvariant.REJECTION_BINDS, f"{standing}; {detail}")
+            is_bound = not (active and is_signed) or overrides
+            self.require(is_bound, PersonsInvariant.REJECTION_BINDS, f"{active}; {detail}")
             if is_signed:
-                standing.clear()
+                active.clear()
         elif self._must_sign(computer, signers):
             self.require(is_signed, PersonsInvariant.PAYMENT_IS_SIGNED, detail)
         return is_signed
@@ -367,7 +367,7 @@ class PersonsTeam:
         """Add, remove or replace a person. Everyone who has an account approves each step."""
         ledger, machine = self.ledger, self.computers[computer]
         self._begin(f"{computer}: {arrival} joins, {leaving or None} leaves, {by_plan=}")
-        self._look(computer)
+        self._check_computer(computer)
         self._count_change(computer, arrival, by_plan=by_plan)
         is_possible = self._is_possible(computer, arrival, leaving)
         if by_plan and arrival:  # See ``_run_plan``.
@@ -425,7 +425,7 @@ class PersonsTeam:
             except ApproverError as error:
                 print(error.title, error.detail, file=screen)
                 goes_on = False
-            self._look(computer)
+            self._check_computer(computer)
             if run.is_finished or run.has_failed or not goes_on:
                 break
         print(run, file=screen)
@@ -434,13 +434,13 @@ class PersonsTeam:
 
     def _run_plan(self, computer: str, move: Move, _person: str, key: str, screen) -> bool:
         def signers() -> list[Signer]:
-            self._look(computer)
+            self._check_computer(computer)
             return self.signers()
 
         users = sorted({*self.ledger.accounts, move.joining} - {move.leaving, ""})
         command, folder = self.computers[computer].run_plan(users, move.leaving)
         answer_plan(command, folder, signers, key)
-        self._look(computer)
+        self._check_computer(computer)
         print(command.output, file=screen)
         # An old plan must not create a leaver again, so it may omit that name with a warning.
         is_omitted = move.joining and move.joining not in self.users

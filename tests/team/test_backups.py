@@ -207,7 +207,7 @@ def test_restored_approver_saves_her_unsaved_reply_and_misses_a_stored_payload(t
             path.unlink()
         team.back_up("user2")
         team.replace_computer("user2", is_key_first=True)
-        team.look("user2", [red])
+        team.scan_places("user2", [red])
 
     assert team.ledger.replies[0].has_left
     assert team.counts[BackupInvariant.PAYLOAD_IS_MISSED.name]

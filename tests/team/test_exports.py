@@ -121,10 +121,14 @@ class ExportMachine(RuleBasedStateMachine):
     @initialize(**operations, is_set_up=seldom)
     def start(self, is_set_up, **operation):
         if is_set_up:  # After an archive, it would ask for the root certificates again.
-            kept = [
+            stored = [
                 e for e in operation["with_token"] if e not in (Event.ARCHIVE, Event.DAMAGE)
             ]
-            operation |= {"kind": SubjectKind.SET_UP, "with_request": None, "with_token": kept}
+            operation |= {
+                "kind": SubjectKind.SET_UP,
+                "with_request": None,
+                "with_token": stored,
+            }
         self.run_operation(**operation)
 
     @rule(**operations)

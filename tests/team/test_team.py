@@ -193,7 +193,7 @@ def test_withdrawal_reaches_both_drives_and_ends_no_rejection(tmp_path, subject,
         assert team.ledger.without_notice("north") == []
         for handout in (request, *team.ledger.latest(job)):
             team.review("user2", handout)
-        team.look("user3", [red])
+        team.scan_places("user3", [red])
 
         again = team.new_job("north", subject, has_request=False)
         team.issue_token(again, FrontEnd.WINDOW, [team.shared])
@@ -208,9 +208,9 @@ def test_unsaved_rejection_is_saved_when_its_drive_returns(tmp_path):
         team.send_request(job, FrontEnd.COMMAND, [red])
         team.reply("user4", *team.ledger.latest(job), rejects=True, fate=Fate.UNSAVED)
         team.restart("user4")
-        team.look("user4", [blue])
+        team.scan_places("user4", [blue])
         assert not team.ledger.replies[0].has_left
-        team.look("user4", [red])
+        team.scan_places("user4", [red])
 
         assert "Objection" in team.ask_status(job, red)
 

@@ -7,7 +7,7 @@ from base64 import encodebytes
 import pytest
 
 from approver_gui.errors import RefusedError
-from approver_gui.flows.ceremony.returned_files import is_damaged_reply
+from approver_gui.flows.ceremony.reply_delivery import is_damaged_reply
 from approver_gui.flows.ceremony.reviews.replies import parse_reply
 from approver_gui.flows.exchange.nearby_files import documents, related_files
 from approver_gui.flows.exchange.places import ReplyPlaces
@@ -21,7 +21,7 @@ from approver_gui.tokens.documents import (
     may_be_rejection,
     read_document,
 )
-from approver_gui.tokens.file_matching import token_of
+from approver_gui.tokens.file_matching import matching_token
 from tests.builders import a_file, a_service_token
 from tests.flows.evidence.receipt_builders import a_receipt, a_rejected_request, a_rejection
 from tests.tokens.policies import a_policy_token
@@ -70,7 +70,7 @@ def test_resaved_rejection_is_recognised_by_every_reader(data, tmp_path):
     assert read_document(data) == parse_reply(data) == REJECTION
     assert may_be_rejection(data)
     assert not is_damaged_reply(path.name, data)
-    assert token_of([a_service_token(requester="user9"), TOKEN], path.name, data) is TOKEN
+    assert matching_token([a_service_token(requester="user9"), TOKEN], path.name, data) is TOKEN
     assert InputFile(path.name, data).kind is InputKind.REJECTION
     assert list(documents(related_files(path))) == [(path, REJECTION)]
     assert reading_of(tmp_path).rejections[path].file == REJECTION

@@ -5,7 +5,11 @@ from dataclasses import replace
 
 import pytest
 
-from approver_gui.tokens.file_matching import is_token_like, token_of, unrelated_files_message
+from approver_gui.tokens.file_matching import (
+    is_token_like,
+    matching_token,
+    unrelated_files_message,
+)
 from tests.builders import (
     a_file,
     a_file_of,
@@ -28,9 +32,9 @@ LETTER = b"From: a@example.org\nTo: b@example.org\nSubject: Lunch\n\n"
 
 
 def test_signed_file_is_matched_to_its_token():
-    assert token_of([OTHER, OURS], "whatever", SIGNED) is OURS
-    assert token_of([OTHER, OURS], "whatever.eml", LETTER + SIGNED) is OURS
-    assert token_of([OTHER], "whatever", SIGNED) is None
+    assert matching_token([OTHER, OURS], "whatever", SIGNED) is OURS
+    assert matching_token([OTHER, OURS], "whatever.eml", LETTER + SIGNED) is OURS
+    assert matching_token([OTHER], "whatever", SIGNED) is None
 
 
 def test_altered_or_damaged_file_is_still_matched_to_a_token():
@@ -39,17 +43,17 @@ def test_altered_or_damaged_file_is_still_matched_to_a_token():
         a_file(replace(OURS, approval_data=THIRD.approval_data)),
     )
     for data in altered:
-        assert token_of([OTHER, OURS], "a.json", data) is OURS
+        assert matching_token([OTHER, OURS], "a.json", data) is OURS
     broken = a_file_of({**fields_of(OURS), "token": "no base64!"})
     for data in (broken, b"", SIGNED[:200], b"[" * 100_000):
-        assert token_of([OURS, OTHER], "user1.signed.json", data) is OURS
-        assert token_of([], "user1.signed.json", data) is None
+        assert matching_token([OURS, OTHER], "user1.signed.json", data) is OURS
+        assert matching_token([], "user1.signed.json", data) is None
 
 
 def test_approval_disguised_as_registration_is_not_ignored():
     hidden = an_entry(approval_data(hsms=1, service_code=5, key_handle=7))
     dressed = replace(a_registration_token(), entries=(hidden,))
-    assert token_of([OURS, OTHER], "a.json", a_file(dressed)) is OURS
+    assert matching_token([OURS, OTHER], "a.json", a_file(dressed)) is OURS
 
 
 @pytest.mark.parametrize(
@@ -67,7 +71,7 @@ def test_approval_disguised_as_registration_is_not_ignored():
     ids=lambda value: value if isinstance(value, str) else "",
 )
 def test_unrelated_file_is_not_matched_to_any_token(name, data):
-    assert token_of([OURS, OTHER], name, data) is None
+    assert matching_token([OURS, OTHER], name, data) is None
 
 
 def test_token_file_is_recognised_by_extension_or_first_bytes():

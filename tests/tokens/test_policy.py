@@ -14,7 +14,7 @@ from approver_gui.keys.signers import signature_of
 from approver_gui.tokens import codec, operation_file, policy
 from approver_gui.tokens.approval_count import count
 from approver_gui.tokens.codec import digests
-from approver_gui.tokens.file_matching import token_of
+from approver_gui.tokens.file_matching import matching_token
 from approver_gui.tokens.policy import check_change, differences, loosened, question
 from approver_gui.tokens.statements import check, meaning
 from approver_gui.tokens.voters import Policy
@@ -113,7 +113,7 @@ def test_policy_signature_does_not_verify_for_token_or_operation_sheet():
 
 def test_policy_token_does_not_count_as_approval_of_service_token():
     original = a_service_token()
-    assert token_of([original], "a.json", codec.dump(a_policy_token())) is None
+    assert matching_token([original], "a.json", codec.dump(a_policy_token())) is None
     tally = count(original, [("a.json", a_policy_token())], (), Policy(1), lambda *_: None)
     assert [finding.check_id for finding in tally.findings] == ["M30"]
     assert not tally.votes
@@ -125,7 +125,7 @@ def test_policy_token_does_not_count_as_approval_of_service_token():
 def test_loosened_rules_are_listed_first_in_the_approval_question():
     change = a_change(after=terms(Policy(3, excludes_requester=True)))
     changes = differences(change.before, change.after)
-    assert [(str(difference.words), difference.is_looser) for difference in changes] == [
+    assert [(str(difference.message), difference.is_looser) for difference in changes] == [
         ("the operation sheet does not have to be approved", True),
         ("approvals needed: 3 instead of 2", False),
         ("the requester cannot approve", False),
@@ -210,7 +210,7 @@ def test_replacing_an_account_whose_key_stays_in_the_policy_is_loosening():
 def test_policy_differences_include_who_can_change_the_policy_and_their_quorum():
     change = a_change(after=terms(STRICT, 1, "user1", "user9"))
     assert [
-        str(difference.words) for difference in differences(change.before, change.after)
+        str(difference.message) for difference in differences(change.before, change.after)
     ] == [
         "changing the policy needs 1 approval instead of 2",
         "user9 can now approve policy changes",

@@ -83,10 +83,10 @@ def dark(qapp: QApplication) -> Iterator[None]:
 def show[W: QWidget](qtbot: QtBot) -> Callable[[W], W]:
     """Return a function that shows a widget and keeps it alive until the test ends."""
 
-    kept: list[QWidget] = []  # Qt deletes the children of an unreferenced parent
+    shown_widgets: list[QWidget] = []  # Qt deletes the children of an unreferenced parent
 
     def shown(widget: W) -> W:
-        kept.append(widget)
+        shown_widgets.append(widget)
         widget.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose, on=False)
         qtbot.addWidget(widget)
         widget.show()

@@ -96,12 +96,12 @@ def every_payment_scene(stage: Stage, size: tuple[int, int]) -> Iterator[Scene]:
     stage.open_window(size=size)
     stage.open_files(write_request(stage.drive / "request"))
     signed = stage.approve().signed
-    stage.turn_to(2)
+    stage.select_page(2)
     yield from dialogs_opened_by(stage, stage.controller.journal.show_pending.click)
     stage.open_files(
         stage.write_file(dump(a_receipt(signed.token, signed.sheet)), "receipt.json")
     )
-    stage.turn_to(0)
+    stage.select_page(0)
     yield "receipt", stage.window
     name = "Placeholder Maschinenbau und Anlagentechnik {} GmbH & Co. KG"
     rows = [
@@ -278,14 +278,14 @@ def _close(stage: Stage, dialog: QDialog) -> None:
 
 
 def _keys(stage: Stage) -> Iterator[Scene]:
-    stage.turn_to(1)
+    stage.select_page(1)
     yield "keys: none", stage.window
     page = stage.controller.keys
     asked = _open(stage, NewKeyDialog, page.make_key)
     yield "new key: empty", asked
     stage.keyring.is_broken = True
     asked.name.setText("user 1")
-    stage.context.keyring.look()
+    stage.context.keyring.check()
     stage.settle()
     yield "new key: no keyring, no name", asked
     stage.keyring.is_broken = False
@@ -307,7 +307,7 @@ def _keys(stage: Stage) -> Iterator[Scene]:
     stage.activate()
     yield "keys: three files", stage.window
     yield from _care(stage)
-    stage.turn_to(0)
+    stage.select_page(0)
     yield "keys, no file", stage.window
 
 
@@ -455,7 +455,7 @@ def _requests(stage: Stage) -> Iterator[Scene]:
 
 
 def _journal(stage: Stage) -> Iterator[Scene]:
-    stage.turn_to(2)
+    stage.select_page(2)
     stage.activate()  # a dialog was open
     yield "journal", stage.window
     stage.click(stage.controller.journal.all_entries)

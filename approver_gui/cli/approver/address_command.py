@@ -12,8 +12,8 @@ from approver_gui.coins.networks import parse_network
 from approver_gui.coins.secp256k1 import public_key_of
 from approver_gui.coins.transactions import TEST_BEFORE_FUNDING, key_addresses
 from approver_gui.errors import FileAccessError, KeyStoreError
-from approver_gui.flows.files import read_file
 from approver_gui.flows.receipts.receipt import key_fingerprint
+from approver_gui.flows.user_files import read_file
 from approver_gui.signing.token_file import MAX_FILE_BYTES
 
 FORMAT = "approver-gui/address/1"

@@ -24,7 +24,7 @@ from approver_gui.flows.approving.code_exchange import (
     SortedScans,
     content_of,
     last_answer,
-    left_out_words,
+    left_out_message,
     pack_with_payloads,
     rejection_parcel,
     scan_file,
@@ -34,7 +34,7 @@ from approver_gui.flows.approving.code_exchange import (
 from approver_gui.flows.approving.folder_search import collect_related_files
 from approver_gui.flows.approving.related_files import AttachedSheet
 from approver_gui.flows.exchange.nearby_files import sheet_path_for
-from approver_gui.flows.files import read_file, write_file
+from approver_gui.flows.user_files import read_file, write_file
 from approver_gui.qr import parcel
 from approver_gui.qr.parcel import SignedAnswer
 from approver_gui.qr.pictures import ImageScanner, encode_grid, png, terminal_lines
@@ -43,7 +43,7 @@ from approver_gui.signing.token_file import MAX_FILE_BYTES, ServiceToken, parse
 from approver_gui.text import safe_text, say
 from approver_gui.tokens.documents import may_be_rejection
 from approver_gui.tokens.operation_file import parse_operation
-from approver_gui.tokens.sheet import SignedOperationRequest
+from approver_gui.tokens.sheet import SheetFile
 
 FORMAT = "approver-gui/code/1"
 
@@ -225,7 +225,7 @@ def _report_payloads(terminal: Terminal, hand_out: CodeHandOut) -> None:
     for name in hand_out.included:
         terminal.remark(f"Added the payload {safe_text(name)}. Use --no-payload to omit it.")
     if hand_out.left_out:
-        terminal.remark(str(left_out_words(hand_out.left_out)))
+        terminal.remark(str(left_out_message(hand_out.left_out)))
 
 
 def _answer(path: Path) -> tuple[CodeSeries, Hashable]:
@@ -248,14 +248,14 @@ def _answer(path: Path) -> tuple[CodeSeries, Hashable]:
     )
 
 
-def _saved_sheet(token_path: Path) -> SignedOperationRequest | None:
+def _saved_sheet(token_path: Path) -> SheetFile | None:
     path = sheet_path_for(token_path)
     return parse_operation(read_file(path, MAX_FILE_BYTES)) if path.exists() else None
 
 
 def _other_signed_parts(
     path: Path, username: str, parts: int
-) -> list[tuple[ServiceToken, SignedOperationRequest | None]]:
+) -> list[tuple[ServiceToken, SheetFile | None]]:
     """Return the other tokens that a user signed. Raises RefusedError if any is missing."""
     attached = collect_related_files(path).attached_sheet
     others = [

@@ -15,7 +15,7 @@ from approver_gui.cli.terminal import Terminal
 from approver_gui.errors import KeyStoreError
 from approver_gui.flows.approving import key_management
 from approver_gui.flows.approving.custody import KeyCustody, LastBackup
-from approver_gui.flows.approving.signer import searched_words
+from approver_gui.flows.approving.signer import searched_message
 from approver_gui.keys.cards.inserted import Card, CardKey
 from approver_gui.keys.cards.smart_cards import SmartCardKey
 from approver_gui.keys.store import KeyInfo, KeyringUnusedError, KeyStore, Protection
@@ -23,7 +23,7 @@ from approver_gui.signing.messages import Secret
 from approver_gui.text import safe_text, say, utc
 
 FORMAT = "approver-gui/keys/1"
-PROTECTION_WORDS = {
+PROTECTION_LABELS = {
     Protection.KEYRING: str(say("desktop keyring and passphrase")),
     Protection.PASSPHRASE_ONLY: "passphrase only",
     Protection.CARD: "smart card and PIN",
@@ -137,16 +137,21 @@ class KeysCommand:
         prompt = f"New passphrase for key {safe_text(name)}"
         return passphrases.ask_new_secret(self.terminal, prompt, descriptor)
 
-    def show(self, heading: str, card: KeyInfo, *more: tuple[str, str]) -> None:
-        self.terminal.show(f"{heading}: {safe_text(card.name)}")
-        rows = [("Protection", PROTECTION_WORDS[card.protection]), ("Since", utc(card.made_at))]
-        show_rows(self.terminal, [*rows, *more, *digest_rows("Fingerprint", card.fingerprint)])
+    def show(self, heading: str, key_info: KeyInfo, *more: tuple[str, str]) -> None:
+        self.terminal.show(f"{heading}: {safe_text(key_info.name)}")
+        rows = [
+            ("Protection", PROTECTION_LABELS[key_info.protection]),
+            ("Since", utc(key_info.made_at)),
+        ]
+        show_rows(
+            self.terminal, [*rows, *more, *digest_rows("Fingerprint", key_info.fingerprint)]
+        )
 
-    def show_new(self, heading: str, card: KeyInfo) -> None:
-        self.show(heading, card)
+    def show_new(self, heading: str, key_info: KeyInfo) -> None:
+        self.show(heading, key_info)
         self.terminal.show(
             "These words identify the key. They are not secret and cannot restore it.\nBack"
-            f" up the key now: approver-gui keys backup {card.name} --out FILE"
+            f" up the key now: approver-gui keys backup {key_info.name} --out FILE"
         )
 
     def create(self, options: NewKeyOptions) -> None:
@@ -187,16 +192,18 @@ class KeysCommand:
             ]
             problems = [
                 {"file": problem.file_name, "reason": str(problem.reason)}
-                for problem in inventory.troubles
+                for problem in inventory.unusable_files
             ]
             self.terminal.show_json({"format": FORMAT, "keys": keys, "troubles": problems})
             return
         for key_info in inventory.key_infos:
             last = backups.get(key_info.name)
-            self.show("Key", key_info, ("Backup", str(last.words) if last else "none recorded"))
+            self.show(
+                "Key", key_info, ("Backup", str(last.message) if last else "none recorded")
+            )
         if not inventory.key_infos:
-            self.terminal.show(str(searched_words(inventory)))
-        for problem in inventory.troubles:
+            self.terminal.show(str(searched_message(inventory)))
+        for problem in inventory.unusable_files:
             self.terminal.remark(f"Cannot use {safe_text(problem.file_name)}: {problem.reason}")
 
     def use_card(self, options: SmartCardOptions) -> None:
@@ -335,7 +342,7 @@ def select_card_key(
     for card, key in available:
         description = f"{card.label}, number {card.serial}, slot {card.slot}"
         show_rows(terminal, [("card", safe_text(description))])
-        show_rows(terminal, [("key", safe_text(f"{key.ident} {key.label}"))])
+        show_rows(terminal, [("key", safe_text(f"{key.key_id} {key.label}"))])
         show_rows(terminal, digest_rows("fingerprint", key.public.fingerprint()))
     if not available:
         raise KeyStoreError(
@@ -355,7 +362,7 @@ def select_card_key(
 
 def _matches_options(options: SmartCardOptions, card: Card, key: CardKey) -> bool:
     return (
-        options.id.lower() in ("", key.ident)
+        options.id.lower() in ("", key.key_id)
         and options.serial in ("", card.serial)
         and options.label in ("", card.label, key.label)
         and options.slot in (None, card.slot)

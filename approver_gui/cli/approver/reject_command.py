@@ -23,7 +23,7 @@ from approver_gui.errors import FileAccessError, RefusedError, UsageError
 from approver_gui.flows.approving.checks.token_opened import TokenOpened
 from approver_gui.flows.approving.flow import ApproverFlow
 from approver_gui.flows.approving.replies import unused_reply_path
-from approver_gui.flows.files import require_writable
+from approver_gui.flows.user_files import require_writable
 from approver_gui.keys.store import KeyStore
 from approver_gui.signing.checks import is_hsm_name
 from approver_gui.signing.token_file import LoginToken, RegistrationToken

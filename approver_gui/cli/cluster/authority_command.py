@@ -7,7 +7,7 @@ from pathlib import Path
 
 from approver_gui.cli import passphrases
 from approver_gui.cli.approver.keys_command import (
-    PROTECTION_WORDS,
+    PROTECTION_LABELS,
     KeyBackupOptions,
     KeyDeleteOptions,
     KeyExportOptions,
@@ -33,17 +33,17 @@ from approver_gui.cluster.reading import MAX_FILE_BYTES, read_chain
 from approver_gui.errors import RefusedError, UsageError
 from approver_gui.flows.approving.custody import LastBackup
 from approver_gui.flows.approving.key_management import MAX_KEY_FILE_BYTES
-from approver_gui.flows.files import (
+from approver_gui.flows.setup.authority_management import (
+    AuthorityManager,
+    backup_certificate_path,
+    inspect_ca_backup,
+)
+from approver_gui.flows.user_files import (
     companion_file,
     read_file,
     require_free,
     require_writable,
     write_file,
-)
-from approver_gui.flows.setup.authority_management import (
-    AuthorityManager,
-    backup_certificate_path,
-    inspect_ca_backup,
 )
 from approver_gui.keys.passphrase import FILE_NAME, refuse_secret_in
 from approver_gui.keys.pem import private_block
@@ -143,18 +143,18 @@ def show_request(terminal: Terminal, request: CaRequest) -> None:
     show_findings(terminal, request.findings)
 
 
-def show_card(terminal: Terminal, heading: str, card: CaInfo) -> None:
-    terminal.show(f"{heading}: {safe_text(card.name)}")
+def show_ca_info(terminal: Terminal, heading: str, ca_info: CaInfo) -> None:
+    terminal.show(f"{heading}: {safe_text(ca_info.name)}")
     rows = [
-        ("Subject", safe_text(card.subject, MAX_SHOWN)),
-        ("Key", f"RSA-{card.bits}, {PROTECTION_WORDS[card.protection]}"),
-        ("Validity", f"{utc(card.valid_from)} to\n{utc(card.valid_until)}"),
-        *digest_rows("Fingerprint", card.fingerprint),
-        *(("Issued by", safe_text(issuer.subject, MAX_SHOWN)) for issuer in card.above),
+        ("Subject", safe_text(ca_info.subject, MAX_SHOWN)),
+        ("Key", f"RSA-{ca_info.bits}, {PROTECTION_LABELS[ca_info.protection]}"),
+        ("Validity", f"{utc(ca_info.valid_from)} to\n{utc(ca_info.valid_until)}"),
+        *digest_rows("Fingerprint", ca_info.fingerprint),
+        *(("Issued by", safe_text(issuer.subject, MAX_SHOWN)) for issuer in ca_info.above),
     ]
     show_rows(terminal, rows)
-    if card.warning:
-        terminal.remark(f"{safe_text(card.name)}: {card.warning}")
+    if ca_info.warning:
+        terminal.remark(f"{safe_text(ca_info.name)}: {ca_info.warning}")
 
 
 # --- Subordinate CAs: exchanging the CSR and the certificate as files ---
@@ -210,7 +210,7 @@ def certify(terminal: Terminal, options: _CertifyCaOptions, manager: AuthorityMa
             "The key's comparison words are shown on the computer that created the CSR.",
         )
     require_compared(key_words, request.key_fingerprint)
-    show_card(terminal, "Signed by", ca_info)
+    show_ca_info(terminal, "Signed by", ca_info)
     terminal.flush()
     passphrase = ask_passphrase(terminal, ca_info.name, options.passphrase_fd)
     chain = manager.below.certify(
@@ -284,7 +284,7 @@ def _sign(terminal: Terminal, options: SignCsrOptions, ca_manager: AuthorityMana
         require_writable(issuer_out)
     proof = prove_key(terminal, shown, options, ca_manager, csr=csr, request=request)
     show_rows(shown, digest_rows("Public key", request.key_fingerprint))
-    show_card(shown, "Signed by", ca_info)
+    show_ca_info(shown, "Signed by", ca_info)
     shown.flush()
     if warning := ca_manager.rehearsal_warnings(csr).get(ca_info.fingerprint):
         advice = say("Create a new CA with 'cluster authority make', and sign with that.")
@@ -324,7 +324,7 @@ def _create(terminal: Terminal, options: _MakeCaOptions, ca_manager: AuthorityMa
     ca_info = ca_manager.make(
         options.name, passphrase, protection, subject, years=options.years, bits=options.bits
     )
-    show_card(terminal, "Created", ca_info)
+    show_ca_info(terminal, "Created", ca_info)
     terminal.remark(
         "Back up this CA. Without its key, you cannot use it to sign other clusters."
     )
@@ -345,7 +345,7 @@ def _complete(
         subject = options.subject.named(options.name)
         passphrase = ask_passphrase(terminal, options.name, options.passphrase_fd)
         ca_info = ca_manager.complete(options.name, passphrase, subject, options.years)
-    show_card(terminal, "Completed", ca_info)
+    show_ca_info(terminal, "Completed", ca_info)
 
 
 def _use_card(
@@ -360,7 +360,7 @@ def _use_card(
         request = ca_manager.below.ask_with_card(card_key, pin, subject, options.request)
         show_asked(terminal, card_key.name, request, options.request)
     else:
-        show_card(
+        show_ca_info(
             terminal, "Created", ca_manager.use_card(card_key, pin, subject, options.years)
         )
 
@@ -384,7 +384,7 @@ def _import(
         passphrase=ask_new_passphrase(terminal, options),
         protection=protection,
     )
-    show_card(terminal, "Imported", ca_info)
+    show_ca_info(terminal, "Imported", ca_info)
     terminal.remark("The original files are unchanged. Keep the key file locked away.")
 
 
@@ -403,13 +403,13 @@ def _list(terminal: Terminal, options: JsonOptions, ca_manager: AuthorityManager
                 "waiting": list(inventory.waiting),
                 "troubles": [
                     {"file": problem.file_name, "reason": str(problem.reason)}
-                    for problem in inventory.troubles
+                    for problem in inventory.unusable_files
                 ],
             }
         )
         return
     for ca_info in inventory.ca_infos:
-        show_card(terminal, "CA", ca_info)
+        show_ca_info(terminal, "CA", ca_info)
         if ca_manager.needs_backup(ca_info.name):
             name = safe_text(ca_info.name)
             lack = "no current backup" if ca_info.name in backups else "no backup"
@@ -426,7 +426,7 @@ def _list(terminal: Terminal, options: JsonOptions, ca_manager: AuthorityManager
             )
         else:
             terminal.remark(f"Incomplete: {name} has no certificate. Complete or delete it.")
-    for problem in inventory.troubles:
+    for problem in inventory.unusable_files:
         terminal.remark(f"Cannot use {safe_text(problem.file_name)}: {problem.reason}")
 
 
@@ -455,7 +455,7 @@ def _restore(
     ca_info = ca_manager.restore(
         path, certificate, passphrase, code, name=options.name, protection=protection
     )
-    show_card(terminal, "Restored", ca_info)
+    show_ca_info(terminal, "Restored", ca_info)
 
 
 def _delete(
@@ -464,7 +464,7 @@ def _delete(
     def describe() -> None:
         for ca_info in ca_manager.ca_infos():
             if ca_info.name == options.name:
-                show_card(terminal, "CA to be deleted permanently", ca_info)
+                show_ca_info(terminal, "CA to be deleted permanently", ca_info)
         terminal.remark(
             "Clusters signed by this CA keep working, but it cannot sign any others."
         )

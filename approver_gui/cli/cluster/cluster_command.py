@@ -20,8 +20,8 @@ from approver_gui.cluster.certificates import FILE_NAMES, ROOT_FILE_NAMES, RootO
 from approver_gui.cluster.port import CertificateRole, NewCluster
 from approver_gui.cluster.reading import MAX_FILE_BYTES
 from approver_gui.errors import FileAccessError, JournalError, RefusedError, UsageError
-from approver_gui.flows.files import read_file, write_file, writing
 from approver_gui.flows.setup.authority_management import record_csr_written
+from approver_gui.flows.user_files import read_file, write_file, writing
 from approver_gui.hsm.embedded import WHAT_IT_IS
 from approver_gui.hsm.embedded.access import may
 from approver_gui.hsm.embedded.cluster import Cluster, Status
@@ -100,7 +100,7 @@ def export_certificates(
     If a journal is given, the CSR is recorded in it, so that a CA on this computer can
     recognise the CSR later.
     """
-    ownership = cluster.deed()
+    ownership = cluster.read_ownership()
     if ownership is None:
         raise RefusedError(
             say("The cluster has no certificate files"),
@@ -146,7 +146,7 @@ def initialise(terminal: Terminal, cluster: Cluster, options: _InitialiseOptions
     terminal.show(WHAT_IT_IS)
     terminal.show("The cluster is initialised. This cannot be undone.")
     if options.place:
-        terminal.show(str(of_embedded(cluster.path).place(anchor).words()))
+        terminal.show(str(of_embedded(cluster.path).place(anchor).message()))
     else:
         terminal.show("Before you can connect to the cluster, copy the issuing certificate:")
         terminal.show(f"  cp {_quoted(options.anchor)} {_quoted(issuer_place(cluster.path))}")

@@ -226,7 +226,7 @@ class _InstallationCommand:
         if result.archive:
             self.terminal.remark(safe_text(f"Archived the journal as {result.archive}."))
         self.terminal.remark(
-            f"Started a new journal. Rejections that apply: {result.standing}."
+            f"Started a new journal. Rejections that apply: {result.active_count}."
         )
 
     def _show_warnings(self) -> None:
@@ -351,7 +351,7 @@ class _InstallationCommand:
         may_ask = options.secrets_fd is None and not installation.failures
         for change in installation.changes.items if installation.changes else ():
             if change.kind not in (ChangeKind.REGISTRATION, ChangeKind.SHARES):
-                self.terminal.remark(str(change.words))
+                self.terminal.remark(str(change.message))
             name = change.user_id.rpartition("/")[2]
             if not change.must_be_named or request.is_dry_run:
                 continue

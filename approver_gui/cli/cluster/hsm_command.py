@@ -27,7 +27,7 @@ from approver_gui.flows.cluster.cluster_connection import (
 )
 from approver_gui.flows.cluster.cluster_state import REGISTERED
 from approver_gui.flows.cluster.support_file import save_support_file
-from approver_gui.flows.files import require_free
+from approver_gui.flows.user_files import require_free
 from approver_gui.hsm.cloudhsm_cli import CloudhsmCli
 from approver_gui.hsm.embedded import WHAT_IT_IS
 from approver_gui.hsm.port import HsmSession
@@ -70,7 +70,7 @@ class CheckStep:
 
     step_id: str
     verdict: str  # GOOD, REFUSED (but parsed correctly), WRONG or LEFT_OUT
-    words: str
+    message: str
     error: ApproverError | None = None
 
 
@@ -103,8 +103,8 @@ def run(
     hsm = stops.guard(session)
     is_embedded = bool(options.state) or isinstance(way, Embedded)
 
-    def tell(step: CheckStep) -> None:
-        message = step.words
+    def print_step(step: CheckStep) -> None:
+        message = step.message
         if step.error and step.verdict != REFUSED:
             message = f"{message}\n{step.error.detail}\n{step.error.hint}"
         show_rows(terminal, [(step.verdict, message)])
@@ -113,7 +113,7 @@ def run(
     if is_embedded and not options.json:
         terminal.show(WHAT_IT_IS)
     try:
-        steps = check(hsm, (lambda _: None) if options.json else tell)
+        steps = check(hsm, (lambda _: None) if options.json else print_step)
     finally:
         hsm.close()
     is_understood = all(step.verdict != WRONG for step in steps)
@@ -122,7 +122,7 @@ def run(
         for step in _version_steps(CloudhsmCli(command, limits).read_version()):
             steps += (step,)
             if not options.json:
-                tell(step)
+                print_step(step)
     errors = [step.error for step in steps if step.error and step.verdict == WRONG]
     if options.out:
         connection = way or (Embedded(options.state) if options.state else _tool(options))
@@ -134,7 +134,7 @@ def run(
     return exit_code(errors[0]) if errors else ExitCode.DONE
 
 
-def check(hsm: HsmSession, tell: Callable[[CheckStep], None]) -> tuple[CheckStep, ...]:
+def check(hsm: HsmSession, on_step: Callable[[CheckStep], None]) -> tuple[CheckStep, ...]:
     """Run every step in a new session, close the session and return the results."""
     steps: list[CheckStep] = []
 
@@ -142,7 +142,7 @@ def check(hsm: HsmSession, tell: Callable[[CheckStep], None]) -> tuple[CheckStep
         step_id: str, verdict: str, message: str, error: ApproverError | None = None
     ) -> None:
         steps.append(CheckStep(step_id, verdict, f"{step_id}: {message}", error))
-        tell(steps[-1])
+        on_step(steps[-1])
 
     broken = False
     for step_id, run_step, may_be_refused in _STEPS:
@@ -288,7 +288,7 @@ def _to_json(
             {
                 "id": step.step_id,
                 "verdict": step.verdict,
-                "words": step.words,
+                "words": step.message,
                 "error": step.error and error_fields(step.error),
             }
             for step in steps

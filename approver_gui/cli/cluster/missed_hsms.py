@@ -28,10 +28,12 @@ def warn_of_missed_hsms(
     except JournalError:  # The result must be shown anyway.
         return False
     parts = [*nested_sentences(shown)] if shown else []
-    new = [warning for warning in warnings if str(warning) not in terminal.said.warnings]
+    new = [
+        warning for warning in warnings if str(warning) not in terminal.output_state.warnings
+    ]
     for warning in new:
         if warning in parts:
-            terminal.said.warnings.append(str(warning))
+            terminal.output_state.warnings.append(str(warning))
         else:
             terminal.warn(warning)
     if new and IF_GONE not in parts:
@@ -53,7 +55,7 @@ def record_gone(
 ) -> ExitCode:
     options = command_line.options(_HsmGoneOptions)
     recognition = ClusterRecognition(places, clock)
-    missed = MissedHsms(recognition.journal, recognition.turn_to(options.cluster), clock)
+    missed = MissedHsms(recognition.journal, recognition.select(options.cluster), clock)
     warnings = missed.warnings()
     missed.record_gone(options.reason)
     if warnings:

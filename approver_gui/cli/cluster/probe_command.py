@@ -22,13 +22,13 @@ from approver_gui.flows.cluster.cluster_connection import (
     to_text,
     tool,
 )
-from approver_gui.flows.files import require_writable, write_private_file
 from approver_gui.flows.probe.report import result_file
 from approver_gui.flows.probe.steps import Probe, require_two_hsms, require_unused
 from approver_gui.flows.probe.users import ProbeUsers, SingleAttemptSession, unfinished_probes
 from approver_gui.flows.rehearsal.rehearsal_cluster import ADMIN, Connect
 from approver_gui.flows.setup.cost import price_of
 from approver_gui.flows.setup.login import Login, SessionFactory
+from approver_gui.flows.user_files import require_writable, write_private_file
 from approver_gui.hsm.answers import HsmInfo
 from approver_gui.hsm.cloudhsm_cli import CloudhsmCli
 from approver_gui.hsm.embedded import WHAT_IT_IS
@@ -122,7 +122,7 @@ class ProbeCommand:
                     self.terminal.warn(f"An earlier probe of {where} was not cleaned up.")
             if earlier:
                 self._confirm(serials, "This only finishes the clean-up of an earlier probe.")
-                with stops.whole():
+                with stops.uninterrupted():
                     return self._finish(self._clean_up(earlier, admin), hsms)
             require_two_hsms(hsms)
             require_writable(self.options.out)
@@ -133,8 +133,12 @@ class ProbeCommand:
     def _probe(
         self, users: ProbeUsers, admin: Login, hsms: Sequence[HsmInfo], stops: SignalHandler
     ) -> ExitCode:
-        probe = Probe(lambda: stops.guard(self._open()), admin, users, self.clock, stops.go_on)
-        with stops.whole():  # a signal aborts the current request, but never the clean-up
+        probe = Probe(
+            lambda: stops.guard(self._open()), admin, users, self.clock, stops.raise_if_stopped
+        )
+        with (
+            stops.uninterrupted()
+        ):  # a signal aborts the current request, but never the clean-up
             try:
                 probe.run(self.terminal.remark, self._report)
             except StoppedError:

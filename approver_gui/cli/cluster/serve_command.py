@@ -14,7 +14,7 @@ from approver_gui.errors import FileAccessError
 from approver_gui.flows.ceremony.operations.base import require_name
 from approver_gui.flows.cluster.cluster_connection import Connection
 from approver_gui.flows.executor.folder import ExecutorFolder
-from approver_gui.flows.executor.serving import ServingPorts, serve
+from approver_gui.flows.executor.serving import ServingDependencies, serve
 from approver_gui.hsm.port import HsmSession
 
 
@@ -38,7 +38,7 @@ def run(
     require_name(coordinator)
 
     def read_line(max_bytes: int) -> bytes:
-        stops.go_on()
+        stops.raise_if_stopped()
         return sys.stdin.buffer.readline(max_bytes)
 
     def send(line: bytes) -> None:
@@ -49,8 +49,8 @@ def run(
         folder.remove_leftovers()
     except FileAccessError as error:
         terminal.explain(error)
-    ports = ServingPorts(
-        open_hsm, clock, read_line, send, terminal.explain, environ, stops.whole
+    dependencies = ServingDependencies(
+        open_hsm, clock, read_line, send, terminal.explain, environ, stops.uninterrupted
     )
-    serve(folder, coordinator.lower(), ports)
+    serve(folder, coordinator.lower(), dependencies)
     return ExitCode.DONE

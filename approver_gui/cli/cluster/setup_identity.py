@@ -15,7 +15,7 @@ from approver_gui.errors import (
 from approver_gui.flows.cluster.changed_id import CANNOT_CHANGE_ID
 from approver_gui.flows.cluster.cluster_identity import RESTORE_ADVICE
 from approver_gui.flows.cluster.cluster_selection import ONLY_USERS_COMPARED
-from approver_gui.flows.setup.cluster_info import checked_key
+from approver_gui.flows.setup.action_base import checked_key
 from approver_gui.flows.setup.facts import SetupFacts
 from approver_gui.flows.setup.flow import SetupFlow
 from approver_gui.flows.setup.plan import SetupPlan
@@ -43,7 +43,7 @@ def inspect_cluster(
     if has_new_hsms:
         has_accepted = _accept_new_hsms(flow, output, facts)
         facts = flow.read_local_facts()
-        if refusal and not facts.tool_trouble and flow.confirm_restore(former_id):
+        if refusal and not facts.cli_error and flow.confirm_restore(former_id):
             refusal = None
             facts = flow.read_facts()
         elif has_accepted and not flow.id_change:
@@ -98,10 +98,10 @@ def _warn_no_effect(terminal: Terminal, refusal: RefusedError) -> None:
 def _accept_new_hsms(flow: SetupFlow, output: SetupOutput, facts: SetupFacts) -> bool:
     """Apply ``--new-hsms``, and return whether any unknown HSMs were accepted."""
     recognition = flow.services.recognition
-    if not (recognition and isinstance(facts.tool_trouble, UnknownHsmsError)):
+    if not (recognition and isinstance(facts.cli_error, UnknownHsmsError)):
         return False
     recognition.expect_new_hsms()
-    if flow.read_facts().tool_trouble:
+    if flow.read_facts().cli_error:
         return False
     output.line(f"WARNING: {ONLY_USERS_COMPARED}")
     return True
@@ -120,10 +120,10 @@ def _check_facts(
     plan: SetupPlan, flow: SetupFlow, output: SetupOutput, facts: SetupFacts
 ) -> None:
     try:
-        if isinstance(facts.tool_trouble, UnknownHsmsError):
-            raise facts.tool_trouble
+        if isinstance(facts.cli_error, UnknownHsmsError):
+            raise facts.cli_error
         if facts.is_activated:
-            flow.services.keeper.load()
+            flow.services.roster_file.load()
     except ApproverError as error:
         output.answer(facts, exit_code(error), str(error), error)
         raise

@@ -17,7 +17,7 @@ from approver_gui.flows.setup.authority_management import AuthorityManager
 from approver_gui.flows.setup.steps import findings_text, listed
 from approver_gui.signing.checks import Finding, Verdict, worst_verdict
 from approver_gui.text import Sentence, safe_text, say, utc
-from approver_gui.tokens.findings import VERDICT_WORDS, with_verdict
+from approver_gui.tokens.findings import VERDICT_NAMES, with_verdict
 
 FORMAT = "approver-gui/cluster-verify/1"
 _LABELS = {RootOwner.AWS: "AWS", RootOwner.MANUFACTURER: "Manufacturer"}
@@ -85,12 +85,12 @@ def verify(terminal: Terminal, command_line: CommandLine, now: datetime) -> Exit
         _show_roots(terminal, options.folder, roots, key)
         terminal.show(f"\nCHECKS as of {utc(judged_at)}")
         show_findings(terminal, findings)
-        terminal.show(f"\nVerdict: {VERDICT_WORDS[worst_verdict(findings)]}")
+        terminal.show(f"\nVerdict: {VERDICT_NAMES[worst_verdict(findings)]}")
     return ExitCode.REFUSED if is_stopped else ExitCode.DONE
 
 
 def with_roots(
-    papers: certificates.ClusterCertificates, options: _RootOptions
+    cluster_certificates: certificates.ClusterCertificates, options: _RootOptions
 ) -> tuple[certificates.ClusterCertificates, certificates.TrustedRoots]:
     """Load the root certificates given with --aws-root and --manufacturer-root.
 
@@ -103,8 +103,8 @@ def with_roots(
         if path is not None:
             pem = certificates.read_paper(path)
             own[root] = certificates.fingerprint(pem)
-            papers = papers.with_root(root, pem)
-    return papers, certificates.TrustedRoots(own)
+            cluster_certificates = cluster_certificates.with_root(root, pem)
+    return cluster_certificates, certificates.TrustedRoots(own)
 
 
 def _show_roots(
@@ -185,7 +185,7 @@ def prove_key(
         problem or _unverified_reason(options, stops),
         "'cluster verify' or the Set-up tab shows the key on the computer that verified the"
         " cluster.",
-        _PAPERS_HINT,
+        _CERTIFICATES_HINT,
     )
     chains.require_compared(typed, request.key_fingerprint)
     return chains.Proof.COMPARED
@@ -223,7 +223,7 @@ def _unverified_reason(options: SignCsrOptions, stops: tuple[Finding, ...]) -> S
     return message.format(folder=folder, checks=listed(checks))
 
 
-_PAPERS_HINT = say(
+_CERTIFICATES_HINT = say(
     "Put the HSM's certificates and both roots in the CSR's folder, or specify their folder"
     " with --papers DIR. After comparing a root's fingerprint, specify it with --aws-root PEM"
     " or --manufacturer-root PEM. Alternatively, pass the key's comparison words, as shown by"

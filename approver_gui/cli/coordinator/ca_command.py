@@ -12,7 +12,7 @@ from approver_gui.cli.exit_codes import ExitCode, fail
 from approver_gui.cli.rows import show_rows
 from approver_gui.cli.terminal import Terminal
 from approver_gui.errors import ApproverError
-from approver_gui.flows.files import write_file
+from approver_gui.flows.user_files import write_file
 from approver_gui.pki import orders
 from approver_gui.pki.order_file import read_order
 from approver_gui.pki.order_warnings import order_warnings

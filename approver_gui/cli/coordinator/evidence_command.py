@@ -14,7 +14,7 @@ from approver_gui.cli.exit_codes import ExitCode, error_fields, exit_code
 from approver_gui.cli.rows import show_rows
 from approver_gui.cli.terminal import Terminal
 from approver_gui.errors import FileAccessError, JournalError, UsageError
-from approver_gui.files import make_public_folder
+from approver_gui.filesystem import make_public_folder
 from approver_gui.flows.ceremony.late_rejections import (
     close_late_rejections,
     late_in_record,
@@ -32,10 +32,10 @@ from approver_gui.flows.evidence.history import (
     entries_about,
     transaction_ceremonies,
 )
-from approver_gui.flows.evidence.hsm_log import KIND_WORDS, Timeline, TimelineRow
+from approver_gui.flows.evidence.hsm_log import KIND_LABELS, Timeline, TimelineRow
 from approver_gui.flows.evidence.hsm_log_matching import MatchKind
 from approver_gui.flows.evidence.period import ExportPeriod
-from approver_gui.flows.evidence.rehearsals import Rehearsals, rehearsals_words
+from approver_gui.flows.evidence.rehearsals import Rehearsals, rehearsals_message
 from approver_gui.flows.evidence.rejections import (
     PastRejection,
     PastRequest,
@@ -43,7 +43,7 @@ from approver_gui.flows.evidence.rejections import (
     unverified_at_execution,
 )
 from approver_gui.flows.evidence.report_html import report_html
-from approver_gui.flows.files import MARK, free_name, writing
+from approver_gui.flows.user_files import MARK, free_name, writing
 from approver_gui.hsm import audit_log
 from approver_gui.hsm.audit_pages import log_files
 from approver_gui.journal import (
@@ -56,7 +56,7 @@ from approver_gui.journal import (
 from approver_gui.keys.roster import Roster
 from approver_gui.settings import AppFolders
 from approver_gui.text import grouped_hex, safe_text, say, utc
-from approver_gui.tokens.findings import VERDICT_WORDS
+from approver_gui.tokens.findings import VERDICT_NAMES
 
 REPORT_FORMAT = "approver-gui/report/1"
 LOGS_FORMAT = "approver-gui/logs/1"
@@ -319,7 +319,7 @@ def _rejection_fields(
 
 
 def _show_report(terminal: Terminal, ceremony_report: reports.Report) -> None:
-    verdict = VERDICT_WORDS[ceremony_report.verdict]
+    verdict = VERDICT_NAMES[ceremony_report.verdict]
     terminal.show(str(ceremony_report.title))
     if ceremony_report.banner:
         terminal.show(str(ceremony_report.banner))
@@ -381,9 +381,9 @@ def _period(
             f"Saved the export to {safe_text(folder)}. Operations: {result.operations}"
         )
         terminal.show(f"Period: {_period_text(days)}")
-        terminal.show(str(result.coverage.words()))
+        terminal.show(str(result.coverage.message()))
         if result.rehearsals:
-            terminal.show(str(rehearsals_words(result.rehearsals)))
+            terminal.show(str(rehearsals_message(result.rehearsals)))
     for note in notes:
         terminal.remark(f"approver-gui: {note}")
     return ExitCode.DONE if result.holds else ExitCode.FILE
@@ -457,7 +457,7 @@ def _verify_export(terminal: Terminal, folder: Path, *, as_json: bool) -> ExitCo
         )
         rows = [
             ("Period", _period_text(result.period)),
-            ("Coverage", str(coverage.words())),
+            ("Coverage", str(coverage.message())),
             ("Operations", str(result.operations)),
             ("Valid receipts", str(result.receipts)),
             *(("Problem", problem) for problem in problems),
@@ -465,7 +465,7 @@ def _verify_export(terminal: Terminal, folder: Path, *, as_json: bool) -> ExitCo
             *(("Not checked", limit) for limit in not_checked),
         ]
         if result.rehearsals:
-            rows.append(("Rehearsals", str(rehearsals_words(result.rehearsals))))
+            rows.append(("Rehearsals", str(rehearsals_message(result.rehearsals))))
         show_rows(terminal, rows)
         terminal.show("\nCompare these values with independent sources:")
         for name, digest in result.fingerprints:
@@ -503,7 +503,7 @@ def logs(terminal: Terminal, command_line: CommandLine, journal_file: Path) -> E
 def _events(files: Sequence[Path], watch: audit_log.LogWatch) -> Iterator[audit_log.AuditEvent]:
     for path, stream in log_files(files):
         for event in audit_log.read_log(path, stream, None, watch.passed_over, watch.cuts):
-            watch.look(event)
+            watch.check(event)
             yield event
 
 
@@ -562,7 +562,7 @@ def _compare_with_journal(
         show_rows(
             terminal,
             (
-                (str(timeline.counts.get(kind, 0)), str(KIND_WORDS[kind]))
+                (str(timeline.counts.get(kind, 0)), str(KIND_LABELS[kind]))
                 for kind in MatchKind
                 if kind is not MatchKind.NOT_MATCHED or timeline.counts.get(kind)
             ),
@@ -588,7 +588,7 @@ def _show_log(terminal: Terminal, summary: audit_log.LogSummary) -> None:
         show_rows(terminal, [(safe_text(stream.stream) or "-", text)])
     for finding in summary.findings:
         place = f"{safe_text(finding.stream)}:{finding.line}: " if finding.stream else ""
-        terminal.show(f"  {finding.finding_id}  {place}{finding.words}")
+        terminal.show(f"  {finding.finding_id}  {place}{finding.message}")
     if summary.more_findings:
         terminal.show(f"  and {summary.more_findings} more findings")
     for name, count in summary.passed_over:
@@ -617,7 +617,7 @@ def _log_fields(summary: audit_log.LogSummary) -> dict[str, object]:
                 "id": finding.finding_id,
                 "stream": finding.stream,
                 "line": finding.line,
-                "words": str(finding.words),
+                "words": str(finding.message),
             }
             for finding in summary.findings
         ],
@@ -635,7 +635,7 @@ def _event_line(event: audit_log.AuditEvent) -> str:
 
 
 def _row_line(row: TimelineRow) -> str:
-    parts = [utc(row.at) if row.at else "?", str(KIND_WORDS[row.kind])]
+    parts = [utc(row.at) if row.at else "?", str(KIND_LABELS[row.kind])]
     if row.entry:
         parts.append(f"journal {row.entry.number} {row.entry.event}")
     if row.opcode:

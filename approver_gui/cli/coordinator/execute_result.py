@@ -32,16 +32,16 @@ from approver_gui.flows.ceremony.operations.artefacts import duplicate_crls
 from approver_gui.flows.ceremony.operations.changed_files import (
     changed_files,
     origins_of,
-    signed_words,
+    signed_message,
 )
 from approver_gui.flows.ceremony.operations.kinds import SignPayload
 from approver_gui.flows.ceremony.operations.signatures import OutputForm, artefact_name
 from approver_gui.flows.ceremony.rejections import objections
-from approver_gui.flows.ceremony.sheets import CopiedToken, excused_words
+from approver_gui.flows.ceremony.sheets import CopiedToken, excused_message
 from approver_gui.flows.cluster.missed_hsms import without_advice
 from approver_gui.flows.exchange.nearby_files import sheet_path_for
 from approver_gui.flows.folder_timeout import ask_quickly
-from approver_gui.flows.gate.objections import rejection_words
+from approver_gui.flows.gate.objections import rejection_message
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, safe_text
 
@@ -86,7 +86,7 @@ def outcome(result: Result) -> tuple[ExitCode, str]:
             return code, " ".join((text, *unmet))
         return code, str(execution_message(result))
     codes = {_code_of_file(file, result.halt) for file in result.found.file_statuses}
-    codes |= {exit_code(file.trouble) for file in result.left_out if file.trouble}
+    codes |= {exit_code(file.error) for file in result.left_out if file.error}
     worst = next((candidate for candidate in _WORST_FIRST if candidate in codes), ExitCode.DONE)
     earlier = len(result.finished_earlier)
     count = len(result.found.file_statuses) + len(result.left_out) + earlier
@@ -95,7 +95,7 @@ def outcome(result: Result) -> tuple[ExitCode, str]:
 
 def execution_message(execution: batch.Execution) -> Sentence:
     """Return the outcome, without the advice on a missed HSM that standard error shows."""
-    return without_advice(status_of(execution.stage).words)
+    return without_advice(status_of(execution.stage).message)
 
 
 def _transaction_outcome(result: TransactionResult) -> tuple[ExitCode, str]:
@@ -105,14 +105,14 @@ def _transaction_outcome(result: TransactionResult) -> tuple[ExitCode, str]:
     if result.saved:
         name = result.transaction.source.name
         key = result.status.batch.items[0].operation.key
-        message = f"{safe_text(name)} was signed with {key.words()}."
+        message = f"{safe_text(name)} was signed with {key.display_name()}."
         return ExitCode.DONE, f"{message} The transaction has not been broadcast."
     if not signed:
         return outcome(result.decisive)
     code = _code(result.decisive)
     why = str(status_of(stage).why)
     if isinstance(stage, OutcomeUnknown | SignatureUnverified):
-        why = str(status_of(stage).words)
+        why = str(status_of(stage).message)
     elif halt := result.halt:
         code = exit_code(halt)
         why = f"{halt.title}: {halt.detail}"
@@ -148,7 +148,7 @@ def _code_of_file(file_status: batch.BatchFileStatus, halt: ApproverError | None
     code = _code(file_status.execution) if file_status.execution else ExitCode.CLUSTER
     if code is ExitCode.DONE:
         return code if file_status.item.saved else ExitCode.FILE
-    error = file_status.item.trouble or (halt if code is ExitCode.CLUSTER else None)
+    error = file_status.item.error or (halt if code is ExitCode.CLUSTER else None)
     return exit_code(error) if error and code in (ExitCode.CLUSTER, ExitCode.TOO_FEW) else code
 
 
@@ -174,7 +174,7 @@ def show(
     options: ExecuteOptions,
     result: Result,
     code: ExitCode,
-    words: str,
+    message: str,
     *,
     _late: Iterable[LateRejection] = (),
 ) -> None:
@@ -183,15 +183,15 @@ def show(
     ids = {ceremony.id for ceremony in _ceremonies(result)}
     late = [rejection for rejection in _late if rejection.ceremony in ids]
     if options.json:
-        head = {"format": FORMAT, "exit_code": int(code), "words": words}
+        head = {"format": FORMAT, "exit_code": int(code), "words": message}
         head["late_rejections"] = [late_fields(rejection) for rejection in late]
         terminal.show_json(
-            {**head, **_fields(options, result), "warnings": terminal.said.warnings}
+            {**head, **_fields(options, result), "warnings": terminal.output_state.warnings}
         )
     else:
-        terminal.show(words)
+        terminal.show(message)
         for line in dict.fromkeys(
-            f"*** {late_status([it])} *** {it.words()} ({it.advice()})" for it in late
+            f"*** {late_status([it])} *** {it.message()} ({it.advice()})" for it in late
         ):
             terminal.show(line)
         _show_details(terminal, options, result)
@@ -210,7 +210,7 @@ def _remark_changed_files(terminal: Terminal, result: Result) -> None:
     signed = (it for it in _executions(result) if isinstance(it.stage, Executed))
     origins = (origin for execution in signed for origin in origins_of(execution.operation))
     if changed := changed_files(origins):
-        message = signed_words(changed, had_approvals=bool(_ceremonies(result)))
+        message = signed_message(changed, had_approvals=bool(_ceremonies(result)))
         terminal.remark(f"WARNING: {message}")  # ``Terminal.warn`` would add it to the JSON.
 
 
@@ -223,10 +223,8 @@ def _show_details(terminal: Terminal, options: ExecuteOptions, result: Result) -
             terminal.show(line)
         return
     if isinstance(result, FolderResult):
-        rows = [(file.item.path.name, file.words) for file in result.found.file_statuses]
-        rows += [
-            (file.path.name, file.trouble.detail) for file in result.left_out if file.trouble
-        ]
+        rows = [(file.item.path.name, file.message) for file in result.found.file_statuses]
+        rows += [(file.path.name, file.error.detail) for file in result.left_out if file.error]
         skipped = [(file.path.name, _FINISHED_EARLIER) for file in result.finished_earlier]
         show_rows(terminal, ((safe_text(name), str(why)) for name, why in (*skipped, *rows)))
         if result.halt:
@@ -271,14 +269,14 @@ def objection_lines(ceremony: Ceremony) -> list[str]:
     They list each rejection, the reason for executing anyway, and the approvers who signed the
     token but not the sheet.
     """
-    rejections = map(rejection_words, ceremony.verified_rejections)
+    rejections = map(rejection_message, ceremony.verified_rejections)
     lines = [f"*** REJECTED *** {message}" for message in rejections]
     if ceremony.override_reason is not None:
-        lines.append(str(objections.override_words(ceremony.override_reason)))
+        lines.append(str(objections.override_message(ceremony.override_reason)))
     if ceremony.unexcused:
-        lines.append(f"WARNING: {objections.token_only_words(ceremony.unexcused)}")
+        lines.append(f"WARNING: {objections.token_only_message(ceremony.unexcused)}")
     if ceremony.excused:
-        lines.append(f"Note: {excused_words(ceremony.excused)}")
+        lines.append(f"Note: {excused_message(ceremony.excused)}")
     return lines
 
 
@@ -393,7 +391,7 @@ def _folder_fields(result: FolderResult) -> dict[str, object]:
             "file": str(file.item.path),
             "ceremony": file.execution.id if file.execution else None,
             "stage": file.execution.stage.name if file.execution else None,
-            "words": str(file.words),
+            "words": str(file.message),
             "signature": str(file.item.saved) if file.item.saved else None,
             **_objection_fields([file.execution]),
         }
@@ -401,9 +399,9 @@ def _folder_fields(result: FolderResult) -> dict[str, object]:
     ]
     nothing = dict.fromkeys(("ceremony", "stage", "signature")) | _objection_fields([])
     files += [
-        {"file": str(file.path), **nothing, "words": str(file.trouble.detail)}
+        {"file": str(file.path), **nothing, "words": str(file.error.detail)}
         for file in result.left_out
-        if file.trouble
+        if file.error
     ]
     skipped = {**nothing, "stage": Executed.name, "words": _FINISHED_EARLIER}
     files += [

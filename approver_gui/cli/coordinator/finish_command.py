@@ -17,11 +17,11 @@ from approver_gui.flows.ceremony.operations.artefacts import (
     is_draft,
     read_certificate,
 )
-from approver_gui.flows.ceremony.operations.payload import MAX_KEPT_BYTES, read_source
+from approver_gui.flows.ceremony.operations.payload import MAX_CONTENT_BYTES, read_source
 from approver_gui.flows.ceremony.operations.signatures import OutputForm, artefact_name
 from approver_gui.flows.ceremony.transactions import finish_from_receipts
-from approver_gui.flows.files import read_file, require_free, write_file
 from approver_gui.flows.receipts import receipt_file
+from approver_gui.flows.user_files import read_file, require_free, write_file
 from approver_gui.text import safe_text, say
 
 
@@ -79,5 +79,5 @@ def run(
 def _is_for_draft(receipt: receipt_file.ReceiptFile, file: Path) -> bool:
     """Return whether a receipt's payload is a draft. A large file is not read again."""
     payload = receipt.sheet.sheet.payload
-    is_small = payload is not None and payload.size <= MAX_KEPT_BYTES
+    is_small = payload is not None and payload.size <= MAX_CONTENT_BYTES
     return is_small and is_draft(read_source(file))

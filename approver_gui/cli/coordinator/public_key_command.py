@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from approver_gui.cli.command_line import CommandLine
-from approver_gui.cli.coordinator.execute_command import choose_keeper
+from approver_gui.cli.coordinator.execute_command import choose_roster_store
 from approver_gui.cli.coordinator.execute_session import ExecuteContext
 from approver_gui.cli.coordinator.operation_options import LoginOptions, find_key
 from approver_gui.cli.exit_codes import ExitCode
@@ -15,8 +15,8 @@ from approver_gui.cli.terminal import Terminal
 from approver_gui.errors import JournalError
 from approver_gui.flows.ceremony.coordinator import CoordinatorFlow
 from approver_gui.flows.ceremony.session import CeremonySession
-from approver_gui.flows.files import require_free, write_file
 from approver_gui.flows.receipts.receipt import key_fingerprint
+from approver_gui.flows.user_files import require_free, write_file
 from approver_gui.hsm.types import Role
 from approver_gui.text import safe_text
 
@@ -32,13 +32,13 @@ def run(terminal: Terminal, command_line: CommandLine, context: ExecuteContext) 
     require_free(options.out)
     role = Role(options.role)
     password = context.password(terminal, options)
-    keeper = choose_keeper(None, role, context)
+    roster_store = choose_roster_store(None, role, context)
     flow = CoordinatorFlow(
         CeremonySession(
             context.connect,
             context.journal,
             context.clock,
-            keeper,
+            roster_store,
             context.recognition,
             on_notice=terminal.warn,
         )
@@ -52,6 +52,6 @@ def run(terminal: Terminal, command_line: CommandLine, context: ExecuteContext) 
         with suppress(JournalError):  # a journal error here would hide an earlier error
             flow.session.close()
     write_file(options.out, pem)
-    terminal.show(f"Public key of {name.words()}: {safe_text(str(options.out))}")
+    terminal.show(f"Public key of {name.display_name()}: {safe_text(str(options.out))}")
     show_rows(terminal, digest_rows("Key fingerprint", key_fingerprint(pem)))
     return ExitCode.DONE

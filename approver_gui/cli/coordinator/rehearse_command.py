@@ -14,9 +14,9 @@ from approver_gui.cli.command_line import CommandLine
 from approver_gui.cli.exit_codes import ExitCode
 from approver_gui.cli.terminal import Terminal
 from approver_gui.errors import UsageError
-from approver_gui.files import make_private_folder
-from approver_gui.flows.files import writing
+from approver_gui.filesystem import make_private_folder
 from approver_gui.flows.rehearsal.rehearsal_cluster import PASSWORDS, RehearsalStep
+from approver_gui.flows.user_files import writing
 from approver_gui.hsm.embedded import WHAT_IT_IS
 from approver_gui.text import safe_text, say
 
@@ -75,7 +75,7 @@ def run(terminal: Terminal, command_line: CommandLine, perform: Perform) -> Exit
     terminal.flush()
     terminal.remark(
         f"approver-gui: the rehearsal failed at step {failed.number}, {failed.title}:"
-        f" {safe_text(failed.words, _MAX_SHOWN)}"
+        f" {safe_text(failed.message, _MAX_SHOWN)}"
     )
     return ExitCode.BUG
 
@@ -83,7 +83,7 @@ def run(terminal: Terminal, command_line: CommandLine, perform: Perform) -> Exit
 def _show(terminal: Terminal, step: RehearsalStep) -> None:
     verdict = "passed" if step.holds else "FAILED"
     terminal.show(f"{step.number:>3}  {verdict:<7}{step.title}")
-    terminal.show(f"            {safe_text(step.words, _MAX_SHOWN)}")
+    terminal.show(f"            {safe_text(step.message, _MAX_SHOWN)}")
     terminal.flush()
 
 

@@ -11,7 +11,7 @@ from itertools import chain
 from pathlib import Path
 
 from approver_gui.errors import JournalError, KeyStoreError, RefusedError
-from approver_gui.flows import files
+from approver_gui.flows import user_files
 from approver_gui.journal import (
     Entry,
     Fact,
@@ -104,7 +104,7 @@ class LastBackup:
     is_uncertain: bool = False  # whether only an interrupted passphrase change outdates it
 
     @property
-    def words(self) -> Sentence:
+    def message(self) -> Sentence:
         """A description of the backup, for display."""
         what = (
             say("Restored from its backup {when}") if self.was_used else say("Backed up {when}")
@@ -211,7 +211,7 @@ _ROOM_FOR_NUMBER = 4
 def require_new_name(name: str, inventory: KeyList, *, is_windows: bool = IS_WINDOWS) -> None:
     """Raise KeyStoreError if a name is invalid for a new key or is already in use."""
     require_other_name(name, _names(inventory))
-    if is_windows and files.names_a_device(name):
+    if is_windows and user_files.names_a_device(name):
         raise KeyStoreError(
             say("Invalid key name"),
             say("Windows reserves the name {name} for a device.").format(name=name),
@@ -230,12 +230,12 @@ def proposed_name(like: str, inventory: KeyList) -> str:
     plain = _NOT_IN_NAMES.sub("_", like).strip("._")[: MAX_NAME_CHARACTERS - _ROOM_FOR_NUMBER]
     taken_names = _names(inventory)
     return next(
-        name for name in files.numbered(plain or "key") if name.lower() not in taken_names
+        name for name in user_files.numbered(plain or "key") if name.lower() not in taken_names
     )
 
 
 def _names(inventory: KeyList) -> set[str]:
-    file_names = (problem.file_name for problem in inventory.troubles)
+    file_names = (problem.file_name for problem in inventory.unusable_files)
     broken = {name.removesuffix(KEY_SUFFIX).removesuffix(SUFFIX) for name in file_names}
     return {
         name.lower() for name in broken | {key_info.name for key_info in inventory.key_infos}
@@ -245,12 +245,14 @@ def _names(inventory: KeyList) -> set[str]:
 # --- Actions ---
 
 
-def journalled_task(journal: Journal, act: Task, **facts: Fact) -> AbstractContextManager[None]:
+def journalled_task(
+    journal: Journal, task: Task, **facts: Fact
+) -> AbstractContextManager[None]:
     """Record a task in the journal before it starts and if it fails.
 
     Raises the same errors as ``journal.log_task``.
     """
-    return log_task(journal.record, act, TaskOutcome.FAILED, **facts)
+    return log_task(journal.record, task, TaskOutcome.FAILED, **facts)
 
 
 type ShowCode = Callable[[Secret], None]
@@ -276,7 +278,7 @@ class KeyCustody:
 
     def inserted_cards(self, module: str = "") -> tuple[Card, ...]:
         """Return the inserted smart cards, using one PKCS #11 module or all installed ones."""
-        return self._store.on_cards.look_by(module)
+        return self._store.on_cards.scan_module(module)
 
     def require_new_name(self, name: str) -> None:
         """Refuse an invalid or used name. Call this before asking for a passphrase."""
@@ -367,7 +369,7 @@ class KeyCustody:
         """Refuse a missing key, a smart card or a used path. No secret is needed for this."""
         self._store.key_info(name)
         self._store.require_key_file(name)
-        files.require_free(path)
+        user_files.require_free(path)
 
     def back_up(
         self, name: str, passphrase: Secret, path: Path, show_code: ShowCode | None = None
@@ -393,7 +395,7 @@ class KeyCustody:
             self.require_backup_possible(name, path)
             backup = self._store.backup(name, passphrase)
             with self._writing_other_files(name, path):
-                files.write_private_file(path, backup.data)
+                user_files.write_private_file(path, backup.data)
             try:
                 if show_code:
                     show_code(backup.code)
@@ -418,7 +420,7 @@ class KeyCustody:
         """Delete a backup whose recovery code was not written down, as it is unusable."""
         why = str(say("The recovery code was not written down"))
         self._record(task_event(self.kind.backup, TaskOutcome.FAILED), name, why=why)
-        with files.writing(path):
+        with user_files.writing(path):
             self._remove_backup(path)
 
     def _writing_other_files(self, _name: str, _path: Path, /) -> AbstractContextManager[None]:

@@ -68,12 +68,12 @@ class DecisionEffects:
         self.replies.discard_unfinished(entry.seal)
 
     def withdraw(self, review: AcceptedRequest, **more: Fact) -> None:
-        standing = records_of(self.journal).of(review.content).acceptances
-        if not standing:
+        active = records_of(self.journal).of(review.content).acceptances
+        if not active:
             return  # another window has withdrawn or rejected it
         names = ("content", "payload_digest", "payload_name", "operation")
         facts = {name: fact for name, fact in review.entry.facts.items() if name in names}
-        requests = tuple(dict.fromkeys(item.request for item in standing))
+        requests = tuple(dict.fromkeys(item.request for item in active))
         self.journal.record(
             JournalEvent.ACCEPTANCE_WITHDRAWN, digests=requests, **facts, **more
         )

@@ -270,7 +270,9 @@ def _change_of_total(attached: AttachedSheet, sums: Sums) -> Sentence | None:
     if last is None or len(sums) > 1:
         return None
     ((currency, total),) = sums.items()
-    stored = {name: text for name, text in last.kept.facts.items() if name.startswith("sum:")}
+    stored = {
+        name: text for name, text in last.stored_facts.facts.items() if name.startswith("sum:")
+    }
     before = amounts.amount(stored.get(f"sum:{currency}", "").replace(",", ""))
     if before is None or len(stored) > 1:
         return None

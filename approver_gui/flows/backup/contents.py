@@ -12,8 +12,8 @@ import re
 from collections.abc import Collection, Iterator
 from pathlib import Path
 
-from approver_gui.files import TEMPORARY_PREFIX, TEMPORARY_SUFFIX
-from approver_gui.flows.files import names_a_device
+from approver_gui.filesystem import TEMPORARY_PREFIX, TEMPORARY_SUFFIX
+from approver_gui.flows.user_files import names_a_device
 from approver_gui.settings import AppFolders
 from approver_gui.system import IS_WINDOWS
 

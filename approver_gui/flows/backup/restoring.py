@@ -17,7 +17,7 @@ from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from pathlib import Path
 
-from approver_gui import files
+from approver_gui import filesystem
 from approver_gui.errors import ApproverError, FileAccessError, RefusedError, file_advice
 from approver_gui.flows.backup.archive import (
     BROKEN_JOURNAL,
@@ -28,7 +28,7 @@ from approver_gui.flows.backup.archive import (
 from approver_gui.flows.backup.contents import JOURNAL, local_files, local_name, path_of
 from approver_gui.flows.backup.creating import SEAL, last_seal_in
 from approver_gui.flows.backup.status import BackupConfig, decisions_in
-from approver_gui.flows.files import changing, numbered, read_in_pieces, writing
+from approver_gui.flows.user_files import changing, numbered, read_in_pieces, writing
 from approver_gui.hashing import Hasher
 from approver_gui.home_lock import only_user_of_home
 from approver_gui.journal import MAX_LINE_BYTES, Fact, Journal, JournalEvent
@@ -42,7 +42,7 @@ from approver_gui.system import IS_WINDOWS
 from approver_gui.text import Sentence, say, utc
 from approver_gui.tokens.request_file import LONGEST_REVIEW
 
-_STAGE = f"{files.TEMPORARY_PREFIX}restore{files.TEMPORARY_SUFFIX}"
+_STAGE = f"{filesystem.TEMPORARY_PREFIX}restore{filesystem.TEMPORARY_SUFFIX}"
 _CONFIG = "config/backup.json"
 _CLUSTERS = "data/clusters.json"
 _EMBEDDED = re.compile(rb'"embedded:(?:[^"\\]|\\.)*/setups/([\w./ -]+)"')
@@ -60,7 +60,7 @@ class RestoredRecords:
     """The result of a restore."""
 
     backup: RecordsBackup
-    kept: Path | None  # the folder with the replaced files, if there were any
+    aside_folder: Path | None  # the folder with the replaced files, if there were any
     policies: tuple[tuple[str, int], ...]  # each roster's cluster and policy number
     notes: tuple[Sentence, ...]  # what the user must know or do now
 
@@ -98,8 +98,8 @@ def restore_backup(
                     shutil.rmtree(stage, ignore_errors=True)
                 restore.stage()
                 consent = f" {opened.backup.last_seal}" if newer else ""
-                marker = (restore.kept + consent).encode()
-                files.write_atomically(places.restore_marker, marker, replace=True)
+                marker = (restore.aside_name + consent).encode()
+                filesystem.write_atomically(places.restore_marker, marker, replace=True)
             restore.commit()
         except OSError as error:
             why = say("{path}: {reason}. {advice}").format(
@@ -109,9 +109,11 @@ def restore_backup(
         finally:
             for stage in stages:
                 shutil.rmtree(stage, ignore_errors=True)
-    kept = places.state / restore.kept
+    aside_folder = places.state / restore.aside_name
     policies = tuple(_policies(opened))
-    result = RestoredRecords(opened.backup, kept if kept.exists() else None, policies, ())
+    result = RestoredRecords(
+        opened.backup, aside_folder if aside_folder.exists() else None, policies, ()
+    )
     notes = list(_notes(result, opened, places, now))
     if newer:
         message = say(
@@ -124,7 +126,7 @@ def restore_backup(
 
 def _count_lost_requests(places: AppFolders, now: datetime) -> int:
     """Count the requests that are open according to the journal, but are not stored."""
-    acts = (
+    events = (
         JournalEvent.REVIEW_REQUESTED,
         JournalEvent.REVIEW_WITHDRAWN,
         JournalEvent.OPERATION_FIXED,
@@ -133,7 +135,7 @@ def _count_lost_requests(places: AppFolders, now: datetime) -> int:
     closed = {path.stem for path in places.data.glob("open-requests/*/*.json")}
     executed = set[str]()
     count = 0
-    for entry in Journal(places.journal_file, lambda: now).find_latest_first(*acts):
+    for entry in Journal(places.journal_file, lambda: now).find_latest_first(*events):
         request = entry.text("review_request")
         if entry.at < now - LONGEST_REVIEW:
             break
@@ -175,7 +177,7 @@ def _read_marker(places: AppFolders) -> tuple[str, str | None]:
     The second value is the backup's last seal if the user chose to set newer records aside.
     """
     with suppress(OSError):
-        content = files.read_limited(places.restore_marker, CHUNK_BYTES).strip()
+        content = filesystem.read_limited(places.restore_marker, CHUNK_BYTES).strip()
         if match := _MARKER.fullmatch(content.decode(errors="replace")):
             return match[1], match[2]
     return "", None
@@ -185,10 +187,13 @@ def _newer_decisions(
     places: AppFolders, opened: OpenedBackup, seals: set[bytes], may_set_aside: bool
 ) -> list[datetime]:
     """Return the sorted times of the decisions that the backup lacks, or refuse to restore."""
-    kept, chosen_seal = _read_marker(places)
+    aside_name, chosen_seal = _read_marker(places)
     times: dict[str, datetime] = {}
     # An interrupted restore may already have moved some journals.
-    for folder in (places.state, *([places.state / kept / "state"] if kept else [])):
+    for folder in (
+        places.state,
+        *([places.state / aside_name / "state"] if aside_name else []),
+    ):
         for path in folder.glob("journal*.jsonl"):
             if _JOURNALS.fullmatch(f"state/{path.name}"):
                 with reading(path) as file:
@@ -225,8 +230,10 @@ class _Restore:
         self._obsolete: list[Path] = []
         used = {name.split("/")[1] for name in opened.names}
         names = numbered(f"before-restore-{now.astimezone(UTC):%Y%m%dT%H%M%SZ}")
-        self.kept = next(n for n in names if n not in used and not (places.state / n).exists())
-        self.kept = _read_marker(places)[0] or self.kept
+        self.aside_name = next(
+            n for n in names if n not in used and not (places.state / n).exists()
+        )
+        self.aside_name = _read_marker(places)[0] or self.aside_name
 
     def stage(self) -> None:
         wanted = {local_name(name): name for name in self._opened.names}
@@ -242,12 +249,15 @@ class _Restore:
                 del wanted[local_name(name)]
             elif new or not _STAYS.match(name):
                 self._obsolete += [] if new else [path]
-                copy = f"state/{self.kept}/{name}"
+                copy = f"state/{self.aside_name}/{name}"
                 # After an interruption, the copy is the original, and the file may not be.
                 if not (original := path_of(copy, self._places)).exists():
                     original = self._add(copy, read_in_pieces(path, CHUNK_BYTES))
                 if name == JOURNAL:
-                    link = {"archived": f"{self.kept}/{name}", "sha256": _digest(original)}
+                    link = {
+                        "archived": f"{self.aside_name}/{name}",
+                        "sha256": _digest(original),
+                    }
         for name in sorted({*wanted.values()} - {JOURNAL}):
             self._add(name, self._chunks(name))
         self._record(self._add(JOURNAL, self._opened.chunks(JOURNAL)), link)
@@ -280,7 +290,7 @@ class _Restore:
             if config.key != self._opened.key.hex():  # Its key files keep the backup's code.
                 facts["backup_fingerprint"] = code_id(self._opened.key)
             if self._newer:
-                facts["set_aside"], facts["folder"] = len(self._newer), self.kept
+                facts["set_aside"], facts["folder"] = len(self._newer), self.aside_name
                 facts["set_aside_from"] = utc(self._newer[0])
                 facts["set_aside_until"] = utc(self._newer[-1])
             Journal(journal, lambda: self._now).record(JournalEvent.RECORDS_RESTORED, **facts)
@@ -291,33 +301,33 @@ class _Restore:
             raise _in_the_way(target)
         # The real name is used, so that a file system refuses it now if it ever will.
         path = path_of(name.replace("/", f"/{_STAGE}/", 1), self._places)
-        files.make_private_folder(path.parent)
-        flags = os.O_WRONLY | os.O_CREAT | os.O_EXCL | files.BINARY
-        with os.fdopen(os.open(path, flags, files.PRIVATE), "wb") as file:
+        filesystem.make_private_folder(path.parent)
+        flags = os.O_WRONLY | os.O_CREAT | os.O_EXCL | filesystem.BINARY
+        with os.fdopen(os.open(path, flags, filesystem.PRIVATE), "wb") as file:
             file.writelines(chunks)
         self._moves.append((path, name))
         return path
 
     def commit(self) -> None:
-        copies = f"state/{self.kept}/"
+        copies = f"state/{self.aside_name}/"
         self._rename([move for move in self._moves if move[1].startswith(copies)])
         for path in self._obsolete:
             path.unlink(missing_ok=True)
         for folder in {path.parent for path in self._obsolete}:
-            files.sync_folder(folder)
+            filesystem.sync_folder(folder)
         self._rename([move for move in self._moves if not move[1].startswith(copies)])
         self._places.restore_marker.unlink()
-        files.sync_folder(self._places.state)
+        filesystem.sync_folder(self._places.state)
 
     def _rename(self, moves: list[tuple[Path, str]]) -> None:
         folders = set()
         for path, name in moves:
             target = path_of(name, self._places)
-            files.make_private_folder(target.parent)
+            filesystem.make_private_folder(target.parent)
             replace_file(path, target)
             folders.add(target.parent)
         for folder in folders:
-            files.sync_folder(folder)
+            filesystem.sync_folder(folder)
 
 
 def _digest(path: Path) -> str:
@@ -398,5 +408,5 @@ def _notes(
             "The executor's password is not in a backup. Have the admins reset the passwords of"
             " the locked users, then run executor init."
         )
-    if result.kept:
-        yield say("The replaced files are in {folder}.").format(folder=str(result.kept))
+    if result.aside_folder:
+        yield say("The replaced files are in {folder}.").format(folder=str(result.aside_folder))

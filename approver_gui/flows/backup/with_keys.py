@@ -20,7 +20,7 @@ from approver_gui.errors import (
     KeyStoreError,
     WrongPassphraseError,
 )
-from approver_gui.flows import files
+from approver_gui.flows import user_files
 from approver_gui.flows.approving.custody import backup_digest, journalled_task, proposed_name
 from approver_gui.flows.approving.key_management import (
     MAX_KEY_FILE_BYTES,
@@ -161,13 +161,13 @@ def _encrypted(store: KeyStore, name: str, passphrase: Secret, code: Secret) -> 
 
 
 def _write_key(folder: Path, name: str, content: bytes) -> Path:
-    path = files.free_name(folder.absolute(), name, ".key-backup.json")
-    files.write_private_file(path, content)
+    path = user_files.free_name(folder.absolute(), name, ".key-backup.json")
+    user_files.write_private_file(path, content)
     return path
 
 
 def _remove(path: Path) -> None:
-    with suppress(FileAccessError), files.writing(path):
+    with suppress(FileAccessError), user_files.writing(path):
         path.unlink()
 
 
@@ -187,7 +187,7 @@ def find_backups(folder: Path, purpose: KeyPurpose = APPROVER) -> BackupFolder:
     try:
         paths = sorted(folder.iterdir(), reverse=True)
     except OSError as error:
-        raise files.unreadable(folder, error) from error
+        raise user_files.unreadable(folder, error) from error
     keys: list[tuple[float, KeyBackupFile]] = []
     for path in paths:
         if path.suffix.lower() == ".json":
@@ -331,7 +331,9 @@ def decrypt_first(
     second_factor = sealed.parse_code(code)
     for backup in backups:
         with suppress(WrongPassphraseError):
-            file = sealed.read_backup(files.read_file(backup.path, MAX_KEY_FILE_BYTES), purpose)
+            file = sealed.read_backup(
+                user_files.read_file(backup.path, MAX_KEY_FILE_BYTES), purpose
+            )
             key = sealed.decrypt_with_passphrase(file, passphrase, second_factor, trusted=False)
             return backup, key.public
     return None

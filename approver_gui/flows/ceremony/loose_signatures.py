@@ -206,11 +206,11 @@ def without_guesses(ceremony: Ceremony, files: Iterable[ParsedFile]) -> Ceremony
         guessed.setdefault(file.name, set()).update(it.signature for it in file.signatures)
     if not guessed:
         return ceremony
-    kept = (
+    remaining = (
         (name, content)
         for name, content in ceremony.files
         if name not in guessed
         or not isinstance(content, ServiceToken)
         or not guessed[name] >= {approval.signature for approval in content.approvals}
     )
-    return replace(ceremony, files=tuple(kept))
+    return replace(ceremony, files=tuple(remaining))

@@ -9,7 +9,7 @@ from pathlib import Path
 from tempfile import mkstemp
 
 from approver_gui.errors import ApproverError, FileAccessError
-from approver_gui.files import TEMPORARY_PREFIX, TEMPORARY_SUFFIX
+from approver_gui.filesystem import TEMPORARY_PREFIX, TEMPORARY_SUFFIX
 from approver_gui.flows.ceremony.model import Ceremony
 from approver_gui.flows.ceremony.operations.artefacts import finish_receipt
 from approver_gui.flows.ceremony.operations.kinds import SignPayload
@@ -21,9 +21,9 @@ from approver_gui.flows.ceremony.operations.signatures import (
 from approver_gui.flows.ceremony.receipts import ENDING
 from approver_gui.flows.ceremony.sheets import require_as_approved
 from approver_gui.flows.ceremony.transactions import transaction_of
-from approver_gui.flows.files import read_file, writing
 from approver_gui.flows.folder_timeout import in_folder, require_response, time_limited
 from approver_gui.flows.receipts import receipt_file
+from approver_gui.flows.user_files import read_file, writing
 from approver_gui.text import say
 from approver_gui.tokens.file_matching import MAX_NAMED
 

@@ -8,49 +8,54 @@ from pathlib import Path
 from approver_gui.flows.ceremony.model import Ceremony, DirectOperation, Executed
 from approver_gui.flows.ceremony.operations.kinds import SignPayload
 from approver_gui.flows.ceremony.operations.signatures import payload_name
-from approver_gui.flows.files import free_name, write_and_record
 from approver_gui.flows.receipts.receipt_file import (
     MAX_TEXT_CHARACTERS,
     ReceiptFile,
     dump,
     with_rejections,
 )
+from approver_gui.flows.user_files import free_name, write_and_record
 from approver_gui.journal import Journal, JournalEvent
 from approver_gui.tokens.approval_count import merged
 
 ENDING = ".receipt.json"
 
 
-def receipt_of(deed: Ceremony | DirectOperation) -> ReceiptFile | None:
+def receipt_of(execution: Ceremony | DirectOperation) -> ReceiptFile | None:
     """Return the receipt of an executed ceremony.
 
     Returns None if the operation has no sheet or was not executed.
     """
-    if not isinstance(deed, Ceremony) or not isinstance(deed.stage, Executed):
+    if not isinstance(execution, Ceremony) or not isinstance(execution.stage, Executed):
         return None
-    result = deed.stage.receipt
-    operation = deed.operation
+    result = execution.stage.receipt
+    operation = execution.operation
     receipt = ReceiptFile(
-        sheet=deed.sheet,
-        token=merged(deed.tally, at_most_needed=False, is_partial=True),
+        sheet=execution.sheet,
+        token=merged(execution.tally, at_most_needed=False, is_partial=True),
         done_at=result.at.replace(microsecond=0),
-        result=str(result.words)[:MAX_TEXT_CHARACTERS],
+        result=str(result.message)[:MAX_TEXT_CHARACTERS],
     )
     if result.forms is not None and isinstance(operation, SignPayload):
-        pem = deed.public_pem or b""
+        pem = execution.public_pem or b""
         digest = operation.payload.digest
         receipt = replace(receipt, signature=result.forms.raw, public_pem=pem, digest=digest)
     return with_rejections(
-        receipt, deed.verified_rejections, deed.rejected_files, deed.override_reason or ""
+        receipt,
+        execution.verified_rejections,
+        execution.rejected_files,
+        execution.override_reason or "",
     )
 
 
-def propose_name(deed: Ceremony | DirectOperation) -> str:
+def propose_name(execution: Ceremony | DirectOperation) -> str:
     """Return the file name for a receipt that does not accompany a signature."""
-    return f"{deed.operation.kind}-{deed.id}{ENDING}"
+    return f"{execution.operation.kind}-{execution.id}{ENDING}"
 
 
-def save_next_to(deed: Ceremony | DirectOperation, file: Path, journal: Journal) -> Path | None:
+def save_next_to(
+    execution: Ceremony | DirectOperation, file: Path, journal: Journal
+) -> Path | None:
     """Write an operation's receipt next to a file, such as its signature.
 
     Returns the receipt's path, or None if the operation had no approvals.
@@ -59,27 +64,31 @@ def save_next_to(deed: Ceremony | DirectOperation, file: Path, journal: Journal)
         FileAccessError: If the receipt cannot be written or no name is available.
         JournalError: If the journal cannot be written. The receipt has been saved anyway.
     """
-    receipt = receipt_of(deed)
-    return save_receipt_next_to(dump(receipt), file, journal, deed.id) if receipt else None
+    receipt = receipt_of(execution)
+    return save_receipt_next_to(dump(receipt), file, journal, execution.id) if receipt else None
 
 
-def save_receipt_next_to(receipt: bytes, file: Path, journal: Journal, ident: str) -> Path:
+def save_receipt_next_to(
+    receipt: bytes, file: Path, journal: Journal, ceremony_id: str
+) -> Path:
     """Write receipt data next to a file and return its path, like :func:`save_next_to`."""
     stem = payload_name(file.name) or file.name
     path = free_name(file.parent, stem, ENDING)
-    write_and_record(path, receipt, journal, JournalEvent.RECEIPT_SAVED, ceremony=ident)
+    write_and_record(path, receipt, journal, JournalEvent.RECEIPT_SAVED, ceremony=ceremony_id)
     return path
 
 
-def save(deed: Ceremony | DirectOperation, path: Path, journal: Journal) -> None:
+def save(execution: Ceremony | DirectOperation, path: Path, journal: Journal) -> None:
     """Write an operation's receipt to a new file.
 
     Raises the same errors as :func:`save_next_to`.
     """
-    receipt = receipt_of(deed)
+    receipt = receipt_of(execution)
     if receipt is None:
         raise ValueError("only an approved and executed operation has a receipt")
-    write_and_record(path, dump(receipt), journal, JournalEvent.RECEIPT_SAVED, ceremony=deed.id)
+    write_and_record(
+        path, dump(receipt), journal, JournalEvent.RECEIPT_SAVED, ceremony=execution.id
+    )
 
 
 def named_receipts(

@@ -43,7 +43,7 @@ from approver_gui.flows.ceremony.operations.kinds import (
     role_of,
     wipe,
 )
-from approver_gui.flows.ceremony.operations.signatures import not_kept_error
+from approver_gui.flows.ceremony.operations.signatures import not_stored_error
 from approver_gui.flows.ceremony.outcomes import (
     in_doubt,
     outcome,
@@ -201,8 +201,8 @@ class OperationSender:
         ):
             return None
         signature = answer.signature if isinstance(answer, Signature) else b""
-        cluster = str(execution.known_cluster.words()) if execution.known_cluster else ""
-        kept = signature_to_keep(
+        cluster = str(execution.known_cluster.label()) if execution.known_cluster else ""
+        stored = signature_to_keep(
             execution.id,
             cluster,
             operation,
@@ -211,9 +211,9 @@ class OperationSender:
             at=self._session.clock(),
         )
         try:
-            self._session.signature_store.keep(kept)
+            self._session.signature_store.keep(stored)
         except FileAccessError as error:
-            return not_kept_error(kept, error)
+            return not_stored_error(stored, error)
         return None
 
     def _store_receipt(self, finished: _Execution) -> FileAccessError | None:

@@ -8,10 +8,10 @@ from dataclasses import replace
 from approver_gui.errors import HsmOutcomeUnknownError, HsmRefusedError, HsmSessionLostError
 from approver_gui.flows.ceremony.model import Ceremony, DirectOperation, LoggedIn, VoidReason
 from approver_gui.flows.ceremony.operations.kinds import Operation, SignPayload
-from approver_gui.flows.ceremony.operations.payload import MAX_KEPT_BYTES
+from approver_gui.flows.ceremony.operations.payload import MAX_CONTENT_BYTES
 from approver_gui.flows.ceremony.record import index_of
 from approver_gui.flows.ceremony.rejections.objections import (
-    blocked_words,
+    blocked_message,
     is_in_roster,
     rejected_by,
 )
@@ -49,7 +49,7 @@ def require_offered(who: UserRef, operation: Operation) -> None:
     if not isinstance(operation, SignPayload):
         raise executor_refusal("E1", ONLY_SIGNS)
     payload = operation.payload
-    if payload.size > MAX_KEPT_BYTES and not can_omit_payload(payload.arguments()):
+    if payload.size > MAX_CONTENT_BYTES and not can_omit_payload(payload.arguments()):
         why = say(
             "{name} is larger than 16 MiB. An executor signs such a file only with SHA-256, and"
             " not with ML-DSA."
@@ -69,7 +69,7 @@ def is_other_name(cluster: SheetCluster, name: str) -> bool:
     return bool(name) and given != name.casefold() and not is_unnamed
 
 
-def other_name_words(cluster: SheetCluster, name: str) -> Sentence:
+def other_name_message(cluster: SheetCluster, name: str) -> Sentence:
     message = say("The sheet calls the cluster {given}, but the executor's roster has {name}.")
     return message.format(given=cluster.name, name=name)
 
@@ -78,7 +78,7 @@ def require_executors_name(who: UserRef, cluster: SheetCluster) -> None:
     """Raise HsmRefusedError (E6) before approvals are collected for a request's other name."""
     if isinstance(who, ExecutorUser) and is_other_name(cluster, who.cluster_name):
         hint = say("No token was requested. Withdraw the request and create a new one.")
-        raise executor_refusal("E6", other_name_words(cluster, who.cluster_name), hint)
+        raise executor_refusal("E6", other_name_message(cluster, who.cluster_name), hint)
 
 
 def binding_rejections(
@@ -122,7 +122,7 @@ def deliver_rejections(ask: SendRequest, ceremony: Ceremony, journal: Journal) -
     """
     operation = ceremony.operation
     if not (ceremony.requester.is_executor and isinstance(operation, SignPayload)):
-        return blocked_words(ceremony)
+        return blocked_message(ceremony)
     message = say("The executor did not record the rejection: {why} {hint}")
     why = say("It does not verify with a key in the executor's roster.")
     try:
@@ -144,7 +144,7 @@ def deliver_rejections(ask: SendRequest, ceremony: Ceremony, journal: Journal) -
 
 
 def _delivered(journal: Journal) -> set[str]:
-    return {it.id for it in index_of(journal).standing_rejections if it.is_delivered}
+    return {it.id for it in index_of(journal).active_rejections if it.is_delivered}
 
 
 _REFUSED = say("The executor refused the token: {why} {hint}")

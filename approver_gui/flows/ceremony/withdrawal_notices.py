@@ -27,8 +27,8 @@ from approver_gui.flows.exchange.withdrawals import (
     dump_notice,
     withdrawn_digests,
 )
-from approver_gui.flows.files import write_file
 from approver_gui.flows.folder_timeout import SilentFolderError, in_folder
+from approver_gui.flows.user_files import write_file
 from approver_gui.journal import Entry, Journal, JournalEvent
 from approver_gui.text import Sentence, say, utc
 from approver_gui.tokens.documents import subject_of
@@ -49,7 +49,7 @@ class Withdrawal:
 class _WithdrawalLog:
     """The journal's withdrawals, notices and QR codes."""
 
-    ACTS: ClassVar[Collection[str]] = (
+    EVENTS: ClassVar[Collection[str]] = (
         *(JournalEvent.REVIEW_WITHDRAWN, JournalEvent.TOKEN_VOID),
         *(JournalEvent.WITHDRAWAL_SAVED, JournalEvent.CODE_SHOWN),
     )

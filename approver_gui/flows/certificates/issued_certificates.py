@@ -9,9 +9,9 @@ from approver_gui.errors import FileAccessError, TokenFileError
 from approver_gui.flows.ceremony.receipts import ENDING
 from approver_gui.flows.ceremony.record import index_of
 from approver_gui.flows.evidence.past_rosters import RosterHistory, recorded_quorum
-from approver_gui.flows.files import read_file, write_file
 from approver_gui.flows.receipts import receipt as receipts
 from approver_gui.flows.receipts import receipt_file
+from approver_gui.flows.user_files import read_file, write_file
 from approver_gui.journal import Journal
 from approver_gui.keys.roster import Roster
 from approver_gui.pki.ca_folder import CertificateDetails, RootFile
@@ -87,7 +87,7 @@ def find_receipt(
         if payload and payload.sha256 == details.draft_sha256:
             seen = receipts.hash_payload([details.pem], receipt)
             past = history.of_receipt(receipt) if history else None
-            roster, note = (past.roster or roster, past.words()) if past else (roster, None)
+            roster, note = (past.roster or roster, past.message()) if past else (roster, None)
             quorum = recorded_quorum(receipt, roster, journal)
             result = receipts.check_receipt(receipt, roster, need=quorum, payload=seen)
             digest = receipt.sheet.sheet.token.hex()

@@ -64,15 +64,15 @@ class EmbeddedPlane:
         if not os.path.lexists(self._file):
             return ()
         with self._opened() as cluster:
-            return (_described(cluster.status(), cluster.deed()),)
+            return (_described(cluster.status(), cluster.read_ownership()),)
 
     def describe(self, cluster_id: str) -> ClusterDescription:
         with self._named(cluster_id) as cluster:
-            return _described(cluster.status(), cluster.deed())
+            return _described(cluster.status(), cluster.read_ownership())
 
     def roots(self, cluster_id: str) -> Mapping[RootOwner, bytes]:
         with self._named(cluster_id) as cluster:
-            ownership = cluster.deed()
+            ownership = cluster.read_ownership()
         if ownership is None:
             return {}
         return {
@@ -80,15 +80,15 @@ class EmbeddedPlane:
             RootOwner.MANUFACTURER: ownership.manufacturer_root,
         }
 
-    def create(self, wish: NewCluster) -> ClusterDescription:
+    def create(self, new_cluster: NewCluster) -> ClusterDescription:
         """Create the cluster without any HSMs. Subnets are ignored."""
         kind = HsmType.HSM1
         mode = ClusterMode.FIPS
-        if wish.hsm_type != HSM_TYPE:
-            if problem := wish.problem():
+        if new_cluster.hsm_type != HSM_TYPE:
+            if problem := new_cluster.problem():
                 raise no_such_kind(problem)
-            kind = HsmType(wish.hsm_type)
-            mode = ClusterMode(wish.mode)
+            kind = HsmType(new_cluster.hsm_type)
+            mode = ClusterMode(new_cluster.mode)
         if os.path.lexists(self._file):
             message = say(
                 "{path} already exists, and a file can contain only one cluster. Nothing was"

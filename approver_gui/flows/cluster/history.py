@@ -17,18 +17,18 @@ _CEREMONY_DIGITS = 12
 
 
 def cluster_history(
-    journal: Journal, cluster_id: str, /, *acts: str, **facts: Fact
+    journal: Journal, cluster_id: str, /, *events: str, **facts: Fact
 ) -> tuple[Entry, ...]:
     """Return a cluster's entries that ``Journal.find`` matches, oldest first.
 
     A former ID counts only until the change, because the original of a restored cluster may
     still be in use.
     """
-    entries = journal.find(*acts, cluster=cluster_id, **facts)
+    entries = journal.find(*events, cluster=cluster_id, **facts)
     for change in reversed(journal.find(JournalEvent.CLUSTER_ID_CHANGED)):
         if change.text("new") == cluster_id:
             cluster_id = change.text("old")
-            earlier = journal.find(*acts, cluster=cluster_id, **facts)
+            earlier = journal.find(*events, cluster=cluster_id, **facts)
             merged = {it.position: it for it in earlier if it.position < change.position}
             merged |= {it.position: it for it in entries}
             entries = tuple(merged[position] for position in sorted(merged))
@@ -36,12 +36,12 @@ def cluster_history(
 
 
 def find_entries(
-    journal: Journal, cluster_id: str, /, *acts: str, **facts: Fact
+    journal: Journal, cluster_id: str, /, *events: str, **facts: Fact
 ) -> tuple[Entry, ...]:
     """Return a cluster's history, or the entries of all clusters if the ID is empty."""
     if cluster_id:
-        return cluster_history(journal, cluster_id, *acts, **facts)
-    return journal.find(*acts, **facts)
+        return cluster_history(journal, cluster_id, *events, **facts)
+    return journal.find(*events, **facts)
 
 
 def user_changes(

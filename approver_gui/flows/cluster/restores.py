@@ -45,12 +45,12 @@ def linked_ids(journal: Journal, cluster_id: str) -> set[str]:
     return {cluster_id} | (local_ids - {""})
 
 
-def linked_history(journal: Journal, cluster_id: str, *acts: str) -> list[Entry]:
+def linked_history(journal: Journal, cluster_id: str, *events: str) -> list[Entry]:
     """Return the history of all linked IDs, oldest first. A restore may undo any of it."""
     entries = {
         entry.position: entry
         for linked_id in linked_ids(journal, cluster_id)
-        for entry in cluster_history(journal, linked_id, *acts)
+        for entry in cluster_history(journal, linked_id, *events)
     }
     return [entries[position] for position in sorted(entries)]
 
@@ -76,12 +76,12 @@ def _restores_and_replacement(
 
 def _changes(journal: Journal, cluster_id: str) -> Iterator[Entry]:
     """Yield the changes of the cluster's ID and HSMs, newest first."""
-    acts = (
+    events = (
         JournalEvent.CLUSTER_ID_CHANGED,
         JournalEvent.HSMS_CHANGED,
         JournalEvent.RESTORE_CONFIRMED,
     )
-    entries = journal.find(*acts) if cluster_id else ()
+    entries = journal.find(*events) if cluster_id else ()
     for entry, following in reversed([*zip_longest(entries, entries[1:])]):
         if entry.text("cluster") != cluster_id:
             continue

@@ -14,7 +14,7 @@ from approver_gui.flows.cluster.cluster_connection import (
     ViaExecutor,
     tool,
 )
-from approver_gui.flows.files import write_private_file
+from approver_gui.flows.user_files import write_private_file
 from approver_gui.hsm.tool_host import ToolCommandLine
 from approver_gui.text import utc
 

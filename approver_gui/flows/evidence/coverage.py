@@ -14,7 +14,7 @@ class Gap:
     reason: str  # the value for JSON output
     since: datetime | None
     until: datetime | None
-    words: Sentence
+    message: Sentence
 
     def overlaps(self, start: datetime, end: datetime) -> bool:
         return (self.since or start) <= end and start <= (self.until or end)
@@ -30,7 +30,7 @@ class ExportCoverage:
     span: tuple[datetime, datetime] | None = None
     gaps: tuple[Gap, ...] = ()
 
-    def words(self) -> Sentence:
+    def message(self) -> Sentence:
         message = say(
             "This export covers only one computer ({computer}, journal {journal}), from {since}"
             " to {until}. Operations on other computers are not included."
@@ -55,7 +55,7 @@ class ExportCoverage:
                 {
                     "reason": it.reason,
                     **_span_fields(it.since, it.until),
-                    "words": str(it.words),
+                    "words": str(it.message),
                 }
                 for it in self.gaps
             ],

@@ -16,7 +16,7 @@ from approver_gui.text import Sentence, say
 from approver_gui.tokens import EMBEDDED_SERIAL_PREFIX
 
 
-def rehearsals_words(names: Mapping[str, str]) -> Sentence:
+def rehearsals_message(names: Mapping[str, str]) -> Sentence:
     """Return the note about the rehearsals in an export, given their names by ID."""
     return say(
         "According to the journal, these operations were rehearsals on an embedded cluster,"
@@ -57,8 +57,10 @@ def _is_embedded(cluster_id: str, journal: Journal, clusters: KnownClusters | No
             return all(serial.startswith(EMBEDDED_SERIAL_PREFIX) for serial in serials)
     # The oldest embedded clusters have neither an ID nor serial numbers of their own.
     with suppress(FileAccessError):
-        known = clusters.faces() if clusters else ()
-        return any(cluster.is_embedded for cluster in known if cluster_id in cluster.idents)
+        known = clusters.all() if clusters else ()
+        return any(
+            cluster.is_embedded for cluster in known if cluster_id in cluster.journal_ids
+        )
     return False
 
 

@@ -42,7 +42,7 @@ class PastRejection:
             return "overridden"
         return "approved" if self.recorded.approved else "standing"
 
-    def words(self) -> Sentence:
+    def message(self) -> Sentence:
         ended = self.recorded.overridden or self.recorded.approved
         ceremony_id = ended.text("ceremony") if ended else ""
         return _STATES[self.state].format(name=self.recorded.username, id=ceremony_id)
@@ -125,10 +125,10 @@ class PastRequest:
     @property
     def rejections(self) -> tuple[PastRejection, ...]:
         """The rejections of this request and of the operation's other requests and tokens."""
-        standing = self.record.standing()
+        active = self.record.active_rejections()
         return tuple(
             PastRejection(
-                rejection, _rejected_file(self.record, rejection), rejection in standing
+                rejection, _rejected_file(self.record, rejection), rejection in active
             )
             for rejection in self.record.rejections
         )
@@ -163,7 +163,7 @@ class PastRequest:
     def short(self) -> Sentence:
         return _REQUEST_STATES[self.state][0]
 
-    def words(self) -> Sentence:
+    def message(self) -> Sentence:
         """Describe the request's state, and whether its operation was executed afterwards."""
         since = self.request.created.position
         tokens = [token for token in self.record.tokens if token.issued.position > since]

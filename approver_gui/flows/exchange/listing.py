@@ -10,7 +10,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from approver_gui.files import DESCRIPTOR_FOLDERS, TEMPORARY_SUFFIX
+from approver_gui.filesystem import DESCRIPTOR_FOLDERS, TEMPORARY_SUFFIX
 from approver_gui.flows.exchange.operation_names import folder_id
 
 MAX_NAMES = 20_000  # maximum number of folder entries examined

@@ -12,7 +12,7 @@ from contextlib import suppress
 from functools import lru_cache
 from pathlib import Path
 
-from approver_gui.files import read_limited
+from approver_gui.filesystem import read_limited
 from approver_gui.flows.exchange.listing import FolderListing
 from approver_gui.parsing.text import ParseError, decode_text
 

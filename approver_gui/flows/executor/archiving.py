@@ -13,12 +13,12 @@ from datetime import datetime
 from pathlib import Path
 
 from approver_gui.errors import ApproverError, FileAccessError, TokenFileError
-from approver_gui.files import make_backup_copy, sync_folder
+from approver_gui.filesystem import make_backup_copy, sync_folder
 from approver_gui.flows.ceremony.record import RecordedRejection, index_of
 from approver_gui.flows.ceremony.rejections.store import RejectionStore
-from approver_gui.flows.cluster.roster_keeper import RosterFile
+from approver_gui.flows.cluster.roster_file import RosterFile
 from approver_gui.flows.executor.folder import ExecutorFolder
-from approver_gui.flows.files import changing, read_file
+from approver_gui.flows.user_files import changing, read_file
 from approver_gui.journal import Entry, Fact, Journal, JournalEvent
 from approver_gui.signing.token_file import MAX_FILE_BYTES
 from approver_gui.text import Sentence, say
@@ -31,7 +31,7 @@ class ArchivedJournal:
     """The result of archiving an executor's journal."""
 
     archive: Path | None  # None if the journal was missing
-    standing: int  # the number of rejections that apply
+    active_count: int  # the number of rejections that apply
     warnings: tuple[Sentence, ...]
 
 
@@ -51,7 +51,7 @@ def archive_journal(
             new.record(JournalEvent(entry.event), **copied)
         warnings = [*recover_rejections(new)]
         try:  # This records the pinned policy again if its entry is damaged.
-            RosterFile(folder.keeper.path, new).load()
+            RosterFile(folder.roster_file.path, new).load()
         except ApproverError as error:
             warnings.append(error.detail)
         facts: dict[str, Fact] = {"reason": reason}
@@ -61,10 +61,10 @@ def archive_journal(
             archive = make_backup_copy(old.path, "set-aside", clock())
             facts["file"] = archive.name
         new.record(JournalEvent.JOURNAL_ARCHIVED, **facts)
-        standing = len({it.id for it in _rejections(new) if it.approved is None})
+        active_count = len({it.id for it in _rejections(new) if it.approved is None})
         new.path.replace(old.path)
         sync_folder(old.path.parent)
-    return ArchivedJournal(archive, standing, tuple(warnings))
+    return ArchivedJournal(archive, active_count, tuple(warnings))
 
 
 def _rejections(journal: Journal) -> list[RecordedRejection]:

@@ -15,7 +15,7 @@ from pathlib import Path
 
 from approver_gui.errors import ApproverError, RefusedError
 from approver_gui.flows.cluster.cluster_connection import own_command
-from approver_gui.flows.files import read_file
+from approver_gui.flows.user_files import read_file
 from approver_gui.parsing.file_types import EXPOSED_KEY_ADVICE
 from approver_gui.parsing.text import decode_text
 from approver_gui.settings import AppFolders

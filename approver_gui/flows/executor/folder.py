@@ -9,10 +9,10 @@ from dataclasses import dataclass
 from typing import Annotated
 
 from approver_gui.errors import FileAccessError, JournalError, RefusedError
-from approver_gui.files import TEMPORARY_PREFIX, TEMPORARY_SUFFIX, write_atomically
+from approver_gui.filesystem import TEMPORARY_PREFIX, TEMPORARY_SUFFIX, write_atomically
 from approver_gui.flows.cluster.cluster_state import ClusterState
-from approver_gui.flows.cluster.roster_keeper import RosterFile
-from approver_gui.flows.files import changing, read_file, writing
+from approver_gui.flows.cluster.roster_file import RosterFile
+from approver_gui.flows.user_files import changing, read_file, writing
 from approver_gui.hsm.types import Service
 from approver_gui.journal import Journal
 from approver_gui.parsing import records
@@ -70,7 +70,7 @@ class ExecutorFolder:
     def __init__(self, places: AppFolders, journal: Journal) -> None:
         self.path = places.executor_folder
         self.journal = journal
-        self.keeper = RosterFile(self.path / "roster.json", journal, is_only=True)
+        self.roster_file = RosterFile(self.path / "roster.json", journal, is_only=True)
 
     def config(self) -> ExecutorConfig | None:
         """Read the configuration. Returns None if ``executor init`` has not written it."""
@@ -116,7 +116,7 @@ class ExecutorFolder:
 
     def write(self, name: str, data: bytes) -> None:
         """Create or replace a private file, atomically and durably."""
-        with changing(self.keeper.path), writing(self.path / name):
+        with changing(self.roster_file.path), writing(self.path / name):
             write_atomically(self.path / name, data, replace=True)
 
     def remove_leftovers(self) -> None:
@@ -126,7 +126,7 @@ class ExecutorFolder:
         """
         pattern = f"{TEMPORARY_PREFIX}*{TEMPORARY_SUFFIX}"
         if any(self.path.glob(pattern)):
-            with changing(self.keeper.path):
+            with changing(self.roster_file.path):
                 for path in self.path.glob(pattern):
                     with writing(path):
                         path.unlink(missing_ok=True)

@@ -17,7 +17,7 @@ from contextlib import suppress
 from dataclasses import replace
 
 from approver_gui.errors import ApproverError, RefusedError
-from approver_gui.files import lock_folder
+from approver_gui.filesystem import lock_folder
 from approver_gui.flows.cluster.cluster_state import (
     ClusterState,
     KeyName,
@@ -49,7 +49,7 @@ def start_session(
     """Report a coordinator who matches nobody, and return the facts for the journal."""
     with suppress(ApproverError):  # A request for a token reports an unusable roster.
         config = folder.config()
-        roster = folder.keeper.stored()
+        roster = folder.roster_file.stored()
         if (
             config
             and roster.members
@@ -156,7 +156,7 @@ def coordinator_fault(name: str, config: ExecutorConfig, roster: Roster) -> Sent
 
 def key_fault(key: Key, locked: frozenset[str]) -> Sentence | None:
     """Return why a key could be used without the executor (E2), or None."""
-    name = KeyName(key.reference, key.label).words()
+    name = KeyName(key.reference, key.label).display_name()
     if key.inconsistent_fields:
         return say("The HSMs report different attributes for {key}.").format(key=name)
     if key.key_class != KeyClass.PRIVATE or key.use_quorum <= 1:
@@ -184,7 +184,7 @@ def quorum_fault(
     quorum = quorum_of(subject, replace(team, needs_keys=True), {owner, *excluded})
     if quorum.is_met:
         return None
-    name = KeyName(key.reference, key.label).words()
+    name = KeyName(key.reference, key.label).display_name()
     why = say(
         "The roster cannot reach the quorum of {key}. Approvals required: {needed}."
         " Approvers in the roster who would count: {able}."

@@ -6,10 +6,10 @@ from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager, suppress
 
 from approver_gui.errors import FileAccessError
-from approver_gui.files import locked, sync_folder, write_atomically
+from approver_gui.filesystem import locked, sync_folder, write_atomically
 from approver_gui.flows.executor.folder import ExecutorFolder, ExecutorRefusalError
-from approver_gui.flows.files import changing, writing
 from approver_gui.flows.receipts import receipt_file
+from approver_gui.flows.user_files import changing, writing
 from approver_gui.text import say
 
 _SPARE_BYTES = 64 * 1024  # for the signature, the public key and the journal entry
@@ -37,7 +37,7 @@ def reserved(folder: ExecutorFolder, name: str, size: int) -> Iterator[Callable[
 
     with ExitStack() as stack:
         try:
-            with changing(folder.keeper.path), writing(path):
+            with changing(folder.roster_file.path), writing(path):
                 _remove_abandoned(folder)
                 # A file system that compresses would not store zeros.
                 write_atomically(path, os.urandom(size + _SPARE_BYTES), replace=True)

@@ -46,7 +46,7 @@ from approver_gui.tokens.content import RejectionScope
 
 
 @dataclass(frozen=True, slots=True)
-class ServingPorts:
+class ServingDependencies:
     """The external dependencies of a session."""
 
     open_hsm: Callable[[Connection], HsmSession]
@@ -63,14 +63,14 @@ class _OutdatedCoordinatorError(ExecutorRefusalError):
     """The coordinator runs version 0.3.0, which does not ask for the ``features``."""
 
 
-def serve(folder: ExecutorFolder, coordinator: str, ports: ServingPorts) -> None:
+def serve(folder: ExecutorFolder, coordinator: str, dependencies: ServingDependencies) -> None:
     """Run a session until the coordinator disconnects.
 
     An error that ends the session is sent to the coordinator, and then raised.
     """
     coordinator = coordinator.lower()  # as the names in a roster are
     try:
-        _serve(folder, coordinator, ports)
+        _serve(folder, coordinator, dependencies)
     except ApproverError as error:
         facts = _facts_of(error)
         event = (
@@ -84,12 +84,12 @@ def serve(folder: ExecutorFolder, coordinator: str, ports: ServingPorts) -> None
         failure = ExecutorFailure.of(kind, _code_of(error), why)
         if isinstance(error, _OutdatedCoordinatorError):
             failure = replace(failure, message=None)  # It could not show the text otherwise.
-        ports.send(protocol.encode(failure))
+        dependencies.send(protocol.encode(failure))
         raise
 
 
-def _serve(folder: ExecutorFolder, coordinator: str, ports: ServingPorts) -> None:
-    if "SSH_ORIGINAL_COMMAND" in ports.environ:
+def _serve(folder: ExecutorFolder, coordinator: str, dependencies: ServingDependencies) -> None:
+    if "SSH_ORIGINAL_COMMAND" in dependencies.environ:
         raise ExecutorRefusalError("E1", say("The executor runs no commands."))
     config = folder.config()
     if config is None or config.username not in config.locked:
@@ -104,19 +104,19 @@ def _serve(folder: ExecutorFolder, coordinator: str, ports: ServingPorts) -> Non
     folder.require_intact_journal()
     connection = cluster_connection.parse(config.connect)
     cluster_connection.require_existing(connection)
-    with closing(ports.open_hsm(connection)) as hsm:
+    with closing(dependencies.open_hsm(connection)) as hsm:
         user = _log_in(hsm.ask, config.username, folder)
-        facts = readiness.start_session(folder, coordinator, ports.warn)
+        facts = readiness.start_session(folder, coordinator, dependencies.warn)
         if recovered := tuple(map(str, recover_rejections(folder.journal))):
             facts["findings"] = recovered  # The journal was replaced.
         folder.journal.record(JournalEvent.SESSION_OPENED, coordinator=coordinator, **facts)
         is_embedded = isinstance(connection, Embedded)
-        ports.send(
+        dependencies.send(
             protocol.encode(protocol.Greeting(protocol.FORMAT, user.username, is_embedded))
         )
         has_asked_features = False
         signer = None  # A slow cluster must not delay the greeting.
-        while untrusted := ports.read_line(protocol.MAX_LINE_BYTES + 1):
+        while untrusted := dependencies.read_line(protocol.MAX_LINE_BYTES + 1):
             request = _parse(untrusted)
             has_asked_features |= request.ask == "features"
             if request.ask in ("timeouts", "token", "sign") and not has_asked_features:
@@ -126,16 +126,16 @@ def _serve(folder: ExecutorFolder, coordinator: str, ports: ServingPorts) -> Non
             signer = signer or ExecutorSigner(
                 folder,
                 hsm.ask,
-                ask_cluster_state(hsm.ask, None, ports.clock()),  # without the keys
-                ports.clock,
+                ask_cluster_state(hsm.ask, None, dependencies.clock()),  # without the keys
+                dependencies.clock,
                 username=config.username,
                 coordinator=coordinator,
-                warn=ports.warn,
+                warn=dependencies.warn,
                 cluster_id=identity_of(connection, ()).cluster_id,
             )
-            with ports.uninterrupted():
+            with dependencies.uninterrupted():
                 response = _respond(request, signer, hsm.ask)
-            ports.send(response)
+            dependencies.send(response)
     folder.journal.record(JournalEvent.SESSION_CLOSED, coordinator=coordinator)
 
 

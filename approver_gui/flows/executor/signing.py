@@ -31,7 +31,7 @@ from approver_gui.flows.ceremony import collecting, sheets
 from approver_gui.flows.ceremony.model import Executed, VoidReason
 from approver_gui.flows.ceremony.operations.kinds import SignPayload
 from approver_gui.flows.ceremony.operations.payload import (
-    MAX_KEPT_BYTES,
+    MAX_CONTENT_BYTES,
     FileSource,
     of_bytes,
     payload_of,
@@ -49,7 +49,7 @@ from approver_gui.flows.ceremony.transactions import (
 from approver_gui.flows.ceremony.via_executor import (
     can_omit_payload,
     is_other_name,
-    other_name_words,
+    other_name_message,
 )
 from approver_gui.flows.cluster.cluster_connection import ViaExecutor
 from approver_gui.flows.cluster.cluster_identity import identity_of, unique_serials
@@ -60,8 +60,8 @@ from approver_gui.flows.cluster.cluster_state import (
     refresh_for_key,
     roster_with_cluster,
 )
-from approver_gui.flows.cluster.roster_keeper import PolicyMemory
-from approver_gui.flows.exchange.returned import count_sheets
+from approver_gui.flows.cluster.roster_file import PolicyMemory
+from approver_gui.flows.exchange.reply_checks import count_sheets
 from approver_gui.flows.executor import readiness
 from approver_gui.flows.executor.folder import (
     ExecutorFolder,
@@ -90,8 +90,8 @@ from approver_gui.tokens.sheet import (
     AS_DIGEST,
     OperationRequest,
     SheetCluster,
+    SheetFile,
     SheetKey,
-    SignedOperationRequest,
     impossible_signing,
 )
 
@@ -183,7 +183,7 @@ class ExecutorSigner:
     def cluster_name(self) -> str:
         """Return the cluster's name in the pinned roster, or "" if it has none."""
         with suppress(ApproverError):  # It is reported when a token is requested.
-            return _pinned_cluster(self._folder.keeper.load()).name
+            return _pinned_cluster(self._folder.roster_file.load()).name
         return ""
 
     # --- Checks ---
@@ -194,14 +194,16 @@ class ExecutorSigner:
         require_admin_quorum(self.state)
         key = self.state.key(name)
         if key is None:
-            why = say("The executor's user has no access to {key}.").format(key=name.words())
+            why = say("The executor's user has no access to {key}.").format(
+                key=name.display_name()
+            )
             raise ExecutorRefusalError("E2", why)
         return key
 
     def _pinned_roster(self) -> Roster:
         """Load the pinned roster, unless it is missing or an older copy replaced it (E2)."""
         try:
-            roster = self._folder.keeper.load()
+            roster = self._folder.roster_file.load()
             if not roster.steps:  # Only a numbered policy names its cluster.
                 cluster = SheetCluster("", hsms=tuple(unique_serials(self.state.hsms)))
                 PolicyMemory(self._folder.journal).check(roster, cluster)
@@ -249,7 +251,7 @@ class ExecutorSigner:
         untrusted: bytes | None,
         key: Key,
         pinned: Roster,
-    ) -> tuple[SignedOperationRequest, approval_count.ApprovalCount]:
+    ) -> tuple[SheetFile, approval_count.ApprovalCount]:
         """Return the sheet and the count, if enough approvals cover it and the token (E5)."""
         try:
             file = parse_operation(untrusted or b"")
@@ -302,12 +304,12 @@ class ExecutorSigner:
         hsms = tuple({*own.hsms, *pinned.hsms})
         cluster_id = named.ident if _CLUSTER_ID.fullmatch(named.ident) else ""
         if is_other_name(SheetCluster(named.name, cluster_id, hsms), pinned.name):
-            raise ExecutorRefusalError("E6", other_name_words(named, pinned.name))
+            raise ExecutorRefusalError("E6", other_name_message(named, pinned.name))
 
     def _refuse_earlier_rejections(
         self,
         issued: IssuedToken,
-        file: SignedOperationRequest,
+        file: SheetFile,
         approval: ServiceToken,
         operation: SignPayload,
         rejections: PinnedRejections,
@@ -325,7 +327,7 @@ class ExecutorSigner:
             **answered_facts(store, store.index.record_for(scope).rejections, signers),
             **store.index.new_scope_facts(scope),
         )
-        if names := [entry.username for entry in rejections.standing(scope)]:
+        if names := [entry.username for entry in rejections.active_rejections(scope)]:
             raise self._rejected(issued, names)
 
     def _rejected(self, issued: IssuedToken, names: Sequence[str]) -> ExecutorRefusalError:
@@ -340,7 +342,7 @@ class ExecutorSigner:
     def _sign_once(
         self,
         issued: IssuedToken,
-        file: SignedOperationRequest,
+        file: SheetFile,
         approval: ServiceToken,
         operation: SignPayload,
         write_receipt: Callable[[bytes], None],
@@ -366,12 +368,12 @@ class ExecutorSigner:
         signature = padded_signature(operation, answer.signature)
         now = self._clock().replace(microsecond=0)
         stage = outcome(operation, issued.public_pem, replace(answer, signature=signature), now)
-        result = str(stage.receipt.words if isinstance(stage, Executed) else stage.words)
+        result = str(stage.receipt.message if isinstance(stage, Executed) else stage.message)
         proof = (signature, issued.public_pem, payload.digest)
         errors: list[ApproverError] = []
         try:
-            kept = receipt_file.ReceiptFile(file, approval, now, result, *proof)
-            write_receipt(receipt_file.dump(kept))
+            stored_receipt = receipt_file.ReceiptFile(file, approval, now, result, *proof)
+            write_receipt(receipt_file.dump(stored_receipt))
             facts["receipt"] = f"{digest.hex()[:16]}{ENDING}"
         except ApproverError as error:
             errors.append(error)
@@ -407,7 +409,7 @@ def _pinned_cluster(roster: Roster) -> SheetCluster:
     return cluster if is_named else replace(cluster, name="")
 
 
-def _without_local_names(file: SignedOperationRequest) -> SignedOperationRequest:
+def _without_local_names(file: SheetFile) -> SheetFile:
     """Return a sheet whose content digest is the same for every coordinator.
 
     Each coordinator has their own name and ID for the cluster, and a key can be renamed.
@@ -418,7 +420,7 @@ def _without_local_names(file: SignedOperationRequest) -> SignedOperationRequest
 
 
 def _approved_operation(
-    issued: IssuedToken, file: SignedOperationRequest, untrusted: bytes | None
+    issued: IssuedToken, file: SheetFile, untrusted: bytes | None
 ) -> SignPayload:
     """Build the operation from an approved sheet and its payload, and from nothing else."""
     sheet = file.sheet
@@ -430,7 +432,7 @@ def _approved_operation(
     source = FileSource(approved.name, approved.size, approved.sha256)
     if untrusted is not None:
         source = of_bytes(approved.name, untrusted)
-    elif approved.size <= MAX_KEPT_BYTES or not can_omit_payload(sheet.arguments):
+    elif approved.size <= MAX_CONTENT_BYTES or not can_omit_payload(sheet.arguments):
         raise ExecutorRefusalError("E6", say("The payload is missing."))
     if source.sha256 != approved.sha256:
         raise ExecutorRefusalError("E6", say("The payload is not the approved one."))

@@ -11,7 +11,7 @@ from hashlib import sha256
 from pathlib import Path
 
 from approver_gui.errors import ApproverError, JournalError, RefusedError, TokenFileError
-from approver_gui.flows.cluster.roster_keeper import PolicyMemory
+from approver_gui.flows.cluster.roster_file import PolicyMemory
 from approver_gui.flows.gate.objections import REJECTIONS, Clearance, Kind, Objection
 from approver_gui.flows.merging.combiner import (
     Combination,

@@ -97,14 +97,14 @@ class _Holders:
 
 
 def held_key_error(
-    old: Roster, new: Roster, ident: str, journal: Journal
+    old: Roster, new: Roster, user_id: str, journal: Journal
 ) -> RefusedError | None:
     """Return the error if the key that ``new`` gives a user was held before, otherwise None."""
-    user = next(member for member in new.members if member.user_id == ident)
+    user = next(member for member in new.members if member.user_id == user_id)
     if user.key is None:
         return None
     holders = _holders(user.key.fingerprint(), old, journal)
-    if ident in holders.disowned:
+    if user_id in holders.disowned:
         return RefusedError(
             say("This key has been used before"),
             say("{user} has stated that this key is not theirs.").format(user=user.username),
@@ -112,10 +112,10 @@ def held_key_error(
                 user=user.username
             ),
         )
-    own = {ident, f"/{user.username}"}  # a plain list of keys has no roles
+    own = {user_id, f"/{user.username}"}  # a plain list of keys has no roles
     current = {member.user_id for member in old.members if member.key == user.key}
     held = holders.deleted & own
-    if ident not in current:
+    if user_id not in current:
         sharing = [member for member in new.members if member.key == user.key]
         ended = holders.former.union(*holders.ending)
         own.update(

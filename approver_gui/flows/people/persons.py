@@ -13,7 +13,7 @@ def awaits_approval(roster: Roster, user: RosterUser) -> bool:
     return user.key is not None and user.person != roster.approved_person(user)
 
 
-def person_words(roster: Roster, user: RosterUser) -> Sentence | str:
+def person_label(roster: Roster, user: RosterUser) -> Sentence | str:
     """Return a user's person, followed by any name that awaits approval."""
     if not awaits_approval(roster, user):
         return user.person
@@ -31,7 +31,7 @@ def person_changes(roster: Roster) -> Iterator[Sentence]:
     listed = {person.fingerprint for person in terms.people}
     names = tuple(
         Sentence("{user}: {person}").format(
-            user=user.username, person=person_words(roster, user)
+            user=user.username, person=person_label(roster, user)
         )
         for user in roster.members
         if user.key and awaits_approval(roster, user)

@@ -8,9 +8,9 @@ from pathlib import Path
 
 from approver_gui.errors import ApproverError, FileAccessError, KeyStoreError
 from approver_gui.flows.ceremony.model import CoordinatorState
-from approver_gui.flows.files import read_file
 from approver_gui.flows.people.held_keys import held_key_error
 from approver_gui.flows.people.roster import RosterReview, compare_rosters, shown
+from approver_gui.flows.user_files import read_file
 from approver_gui.journal import Journal
 from approver_gui.keys.loose_signatures import name_in
 from approver_gui.keys.pem import MAX_PEM_BYTES, parse_public_pem

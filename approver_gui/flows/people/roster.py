@@ -22,8 +22,7 @@ from approver_gui.flows.ceremony.operations.consequences import (
     warnings_of,
 )
 from approver_gui.flows.cluster.known_keys import KnownKeys
-from approver_gui.flows.cluster.roster_keeper import RosterFile
-from approver_gui.flows.files import read_file
+from approver_gui.flows.cluster.roster_file import RosterFile
 from approver_gui.flows.gate.objections import Clearance, decide
 from approver_gui.flows.people.held_keys import (
     held_key_warnings,
@@ -33,6 +32,7 @@ from approver_gui.flows.people.held_keys import (
 )
 from approver_gui.flows.people.persons import require_assignable
 from approver_gui.flows.people.policy import PolicyEditor, policy_request, policy_warnings
+from approver_gui.flows.user_files import read_file
 from approver_gui.keys.pem import MAX_PEM_BYTES, parse_public_pem
 from approver_gui.keys.quorum import Team, adoption_warnings
 from approver_gui.keys.roster import MAX_FILE_BYTES, Changes, Roster, RosterUser, changes, parse
@@ -42,7 +42,7 @@ from approver_gui.tokens.policy_token import PolicyToken
 from approver_gui.tokens.voters import Policy
 
 MAX_PERSON_CHARACTERS = 100
-_STANDING = {  # keyed by (key is registered on the cluster, key is in the roster)
+_STATUSES = {  # keyed by (key is registered on the cluster, key is in the roster)
     (True, True): (Verdict.GOOD, say("can approve")),
     (True, False): (Verdict.DOUBT, say("key not in roster")),
     (False, True): (Verdict.DOUBT, say("not registered")),
@@ -61,14 +61,14 @@ class RosterReview:
     source: Path | None = None  # the imported roster file; None if a single key is changed
     warnings: tuple[Sentence, ...] = ()  # what the change would cost
 
-    def member(self, ident: str, *, new: bool) -> RosterUser | None:
+    def member(self, user_id: str, *, new: bool) -> RosterUser | None:
         roster = self.proposed.new if new else self.old
-        return next((member for member in roster.members if member.user_id == ident), None)
+        return next((member for member in roster.members if member.user_id == user_id), None)
 
 
-def shown(state: CoordinatorState, kept: Roster) -> Roster:
+def shown(state: CoordinatorState, stored_roster: Roster) -> Roster:
     """Return the roster to display, with the cluster's data if a user is logged in."""
-    return state.roster if isinstance(state, LoggedIn) else kept
+    return state.roster if isinstance(state, LoggedIn) else stored_roster
 
 
 def user_status(member: RosterUser) -> tuple[Verdict | None, Sentence]:
@@ -77,7 +77,7 @@ def user_status(member: RosterUser) -> tuple[Verdict | None, Sentence]:
     The verdict is GOOD if the user's approvals can be counted, and None if the user simply has
     no key.
     """
-    return _STANDING[member.is_registered, member.key is not None]
+    return _STATUSES[member.is_registered, member.key is not None]
 
 
 def warnings(state: CoordinatorState, roster: Roster) -> tuple[Sentence, ...]:
@@ -91,11 +91,11 @@ class RosterChanges:
     Use an instance only from the thread that runs the coordinator's flow.
     """
 
-    def __init__(self, keeper: RosterFile) -> None:
-        self._keeper = keeper
+    def __init__(self, roster_file: RosterFile) -> None:
+        self._roster_file = roster_file
 
     def load(self) -> Roster:
-        return self._keeper.load()
+        return self._roster_file.load()
 
     def review_key(
         self, member: RosterUser, path: Path, state: CoordinatorState | None = None
@@ -111,21 +111,21 @@ class RosterChanges:
                 say("No action is needed."),
             )
         new = base.with_key(member.user_id, key)
-        require_new_keys(old, new, {member.user_id}, self._keeper.journal)
+        require_new_keys(old, new, {member.user_id}, self._roster_file.journal)
         return compare_rosters(old, new, state)
 
     def review_file(self, state: CoordinatorState, path: Path) -> RosterReview:
         """Return the changes that importing a roster file would cause."""
-        old = self._keeper.stored()
-        new = self._keeper.review(path).new
+        old = self._roster_file.stored()
+        new = self._roster_file.review(path).new
         if isinstance(state, LoggedIn):
             new = _with_cluster_roles(new, state.roster)
         review = compare_rosters(old, new, state, path)
-        journal = self._keeper.journal
+        journal = self._roster_file.journal
         if not isinstance(parse(read_file(path, MAX_FILE_BYTES)), Roster):  # keys added by hand
             require_new_keys(old, new, review.proposed.to_be_named, journal)
         held = held_key_warnings(old, new, journal)
-        adopted = adoption_warnings(old, new, self._keeper.key_owners())
+        adopted = adoption_warnings(old, new, self._roster_file.key_owners())
         return replace(review, warnings=(*held, *adopted, *review.warnings))
 
     def accept(
@@ -136,38 +136,38 @@ class RosterChanges:
         ``named`` lists, as ``role/username``, each user whose new key was compared and is
         trusted.
         """
-        if self._keeper.stored() != review.old:
-            raise self._keeper.changed_meanwhile()
+        if self._roster_file.stored() != review.old:
+            raise self._roster_file.changed_meanwhile()
         if review.source is None:
             proposed = review.proposed
             require_new_keys(
                 review.old, proposed.new, proposed.to_be_named, flow.session.journal
             )
-            self._keeper.save(review.proposed.new, named)
+            self._roster_file.save(review.proposed.new, named)
         else:
-            self._keeper.take(review.proposed, named, review.source)
+            self._roster_file.take(review.proposed, named, review.source)
         return self._counted(flow)
 
     def name_person(self, member: RosterUser, person: str, flow: CoordinatorFlow) -> Roster:
         _, base = self._with(member)
         stored = next(user for user in base.members if user.user_id == member.user_id)
         shortened = person.strip()[:MAX_PERSON_CHARACTERS]
-        if self._keeper.cluster:  # Otherwise the policy cannot be given a number.
+        if self._roster_file.cluster:  # Otherwise the policy cannot be given a number.
             require_assignable(base, stored, shortened)
         return self._keep(base.with_key(member.user_id, stored.key, shortened), flow)
 
     def remove_key(self, member: RosterUser, flow: CoordinatorFlow) -> Roster:
-        return self._keep(self._keeper.load().with_key(member.user_id, None), flow)
+        return self._keep(self._roster_file.load().with_key(member.user_id, None), flow)
 
     def set_policy(self, policy: Policy, flow: CoordinatorFlow) -> Roster:
         """Set an approval policy that is stricter than the cluster's own quorum.
 
         This works only if the policy change itself needs no approvals.
         """
-        roster = self._keeper.load()
-        if self._keeper.cluster is None and roster.policy == Policy():
+        roster = self._roster_file.load()
+        if self._roster_file.cluster is None and roster.policy == Policy():
             return self._keep(replace(roster, policy=policy), flow)
-        changing = PolicyEditor(self._keeper, flow.session.journal, flow.session.clock)
+        changing = PolicyEditor(self._roster_file, flow.session.journal, flow.session.clock)
         changing.refresh_users(flow)
         token = changing.draft(policy_request(policy, flow.session.state))
         changing.put_into_force(token, decide((), "", None))
@@ -185,24 +185,24 @@ class RosterChanges:
         return self._counted(flow)
 
     def export(self, path: Path) -> None:
-        self._keeper.export(path)
+        self._roster_file.export(path)
 
     def _with(self, member: RosterUser) -> tuple[Roster, Roster]:
         """Return the stored roster, and a version of it that includes the given user."""
-        old = self._keeper.load()
+        old = self._roster_file.load()
         if any(user.user_id == member.user_id for user in old.members):
             return old, old
         new = RosterUser(member.username, member.role)
         return old, replace(old, members=(*old.members, new))
 
     def _keep(self, roster: Roster, flow: CoordinatorFlow) -> Roster:
-        self._keeper.save(roster)
+        self._roster_file.save(roster)
         return self._counted(flow)
 
     def _counted(self, flow: CoordinatorFlow) -> Roster:
         if isinstance(flow.session.state, LoggedIn):
             flow.reload_roster()
-        return self._keeper.load()
+        return self._roster_file.load()
 
 
 def compare_rosters(

@@ -6,13 +6,13 @@ from contextlib import closing
 from enum import Enum, auto
 from pathlib import Path
 
-from approver_gui.flows.files import read_file, write_file
 from approver_gui.flows.practice.session import (
     COLLEAGUE,
     PracticeApprover,
     PracticeSession,
     simulated_token,
 )
+from approver_gui.flows.user_files import read_file, write_file
 from approver_gui.journal import JournalEvent
 from approver_gui.signing.checks import TOKEN_LIFE
 from approver_gui.signing.token_file import MAX_FILE_BYTES

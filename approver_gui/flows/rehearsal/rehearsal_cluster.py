@@ -21,14 +21,14 @@ from approver_gui.errors import HsmRefusedError, RefusedError
 from approver_gui.flows.ceremony.operations.kinds import NewKeyConfig
 from approver_gui.flows.cluster.cluster_connection import Embedded, tool
 from approver_gui.flows.cluster.cluster_selection import ClusterJournal
-from approver_gui.flows.cluster.roster_keeper import RosterFile
-from approver_gui.flows.files import write_private_file
+from approver_gui.flows.cluster.roster_file import RosterFile
 from approver_gui.flows.setup.config import FIRST_ADMIN, ClusterConfig, UserConfig
 from approver_gui.flows.setup.facts import SetupFacts
 from approver_gui.flows.setup.flow import SetupDependencies, open_setup
-from approver_gui.flows.setup.hsm_commands import HsmCommands, MadeKey
+from approver_gui.flows.setup.hsm_commands import ConfiguredKey, HsmCommands
 from approver_gui.flows.setup.login import Login, SessionFactory
 from approver_gui.flows.setup.target import AwsChoice, EmbeddedChoice, SetupTarget
+from approver_gui.flows.user_files import write_private_file
 from approver_gui.hsm.cloudhsm_cli import CloudhsmCli
 from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.port import HsmSession
@@ -55,7 +55,7 @@ class RehearsalStep:
 
     number: int = 0  # starting at 1
     title: str = ""  # the step's goal
-    words: str = ""  # the step's result
+    message: str = ""  # the step's result
     holds: bool = False  # whether the step passed
 
 
@@ -131,7 +131,7 @@ def register(connect: Connect, username: str, password: Secret, sign: Signed) ->
     return public_pem
 
 
-def make_key(connect: Connect, password: Secret, config: NewKeyConfig = KEY) -> MadeKey:
+def make_key(connect: Connect, password: Secret, config: NewKeyConfig = KEY) -> ConfiguredKey:
     """Generate a key pair as its owner.
 
     By default, the first user owns it, the others share it, and its quorum values are 2.
@@ -146,8 +146,8 @@ def _temporary_setup(connect: Connect) -> Iterator[HsmCommands]:
     with TemporaryDirectory() as folder:
         places = AppFolders.under(Path(folder))
         journal = ClusterJournal(places.journal_file, _now)
-        keeper = RosterFile(places.roster_file, journal)
-        yield HsmCommands(connect, journal, _now, keeper)
+        roster_file = RosterFile(places.roster_file, journal)
+        yield HsmCommands(connect, journal, _now, roster_file)
 
 
 def sign_without_approvals(
@@ -257,17 +257,17 @@ class RehearsalCluster:
         self._config = rehearsal_config(users, kind)
         self.sessions: list[CloudhsmCli] = []
         self._transcripts: list[Transcript] = []
-        ports = SetupDependencies(
+        dependencies = SetupDependencies(
             places=AppFolders.under(home or folder / "owner"),
             clock=clock,
             open_hsm=lambda _connection: (setup_session or self.connect)(),
             store=lambda keys: KeyStore(keys, no_keyring, clock, cost, AUTHORITY),
             aws=_no_aws,
         )
-        self.setup = open_setup(SetupTarget(EmbeddedChoice(), self.connection), ports)
+        self.setup = open_setup(SetupTarget(EmbeddedChoice(), self.connection), dependencies)
 
-    def read_papers(self) -> SetupFacts:
-        return self.setup.fetch_papers()
+    def read_certificates(self) -> SetupFacts:
+        return self.setup.fetch_certificates()
 
     def verify(self) -> SetupFacts:
         """Verify both certificate chains against the embedded cluster's own roots.
@@ -301,13 +301,18 @@ class RehearsalCluster:
 
     def own(self) -> SetupFacts:
         """Run all steps that initialise the cluster with a new issuing CA."""
-        for step in (self.read_papers, self.verify, self.make_authority, self.sign_request):
+        for step in (
+            self.read_certificates,
+            self.verify,
+            self.make_authority,
+            self.sign_request,
+        ):
             step()
         self.initialise()
         return self.place_issuer()
 
     def activate(self) -> SetupFacts:
-        self.setup.save_wishes(self._config)
+        self.setup.save_config(self._config)
         return self.setup.activate(self.passwords[ADMIN])
 
     def create_users(self) -> SetupFacts:
@@ -321,7 +326,7 @@ class RehearsalCluster:
         self.passwords = {**self.passwords, admin.username: password}
         users = (*self._config.users, admin)
         self._config = replace(self._config, users=users, admin_quorum=NEEDED, declined="")
-        self.setup.save_wishes(self._config)
+        self.setup.save_config(self._config)
         return self.setup.create_user(self._login(ADMIN), admin, password)
 
     def set_admin_quorum(self, approve: Callable[[str, bytes], bytes]) -> SetupFacts:

@@ -56,8 +56,8 @@ class RehearsalExecutor:
         """
         cluster = self._cluster
         locked = list[str]()
-        keeper = cluster.setup.services.keeper
-        keeper.export(self._roster)
+        roster_file = cluster.setup.services.roster_file
+        roster_file.export(self._roster)
         config = ExecutorConfig(to_text(cluster.connection), USERS[0], frozenset())
 
         def passwords(username: str) -> list[Secret]:
@@ -70,7 +70,7 @@ class RehearsalExecutor:
                 installation.check_passwords(passwords)
             for failure in installation.failures:
                 raise RefusedError(say("The verification failed"), failure, _DO_NOT_USE)
-            confirmed = {user.user_id for user in keeper.load().members}
+            confirmed = {user.user_id for user in roster_file.load().members}
             installation.apply(confirmed, cluster.connect, locked.append)
         return locked
 

@@ -20,7 +20,7 @@ from approver_gui.cluster.certificates import FILE_NAMES
 from approver_gui.cluster.port import BEFORE, CertificateRole
 from approver_gui.errors import RefusedError
 from approver_gui.flows.cluster.cluster_connection import AWS_ID
-from approver_gui.flows.setup.cluster_info import ISSUER, SIGNED
+from approver_gui.flows.setup.action_base import ISSUER, SIGNED
 from approver_gui.text import Sentence, say
 
 

@@ -30,9 +30,7 @@ from approver_gui.cluster.certificates import (
 from approver_gui.cluster.port import BEFORE, AwsClusterState, CertificateRole, ControlPlane
 from approver_gui.errors import RefusedError, WrongPassphraseError
 from approver_gui.flows.ceremony.model import wrong_state_error
-from approver_gui.flows.files import companion_file, read_file, write_file
-from approver_gui.flows.setup.authority_management import texts_of
-from approver_gui.flows.setup.cluster_info import (
+from approver_gui.flows.setup.action_base import (
     ClusterInfo,
     cluster_lock,
     control_plane_of,
@@ -40,6 +38,7 @@ from approver_gui.flows.setup.cluster_info import (
     require_cluster,
     require_typed,
 )
+from approver_gui.flows.setup.authority_management import texts_of
 from approver_gui.flows.setup.config import MAX_REASON_CHARACTERS
 from approver_gui.flows.setup.facts import (
     InitialisationAttempt,
@@ -48,6 +47,7 @@ from approver_gui.flows.setup.facts import (
     trust,
 )
 from approver_gui.flows.setup.steps import findings_text, listed
+from approver_gui.flows.user_files import companion_file, read_file, write_file
 from approver_gui.journal import Fact, JournalEvent, Task, TaskOutcome, task_event
 from approver_gui.keys.passphrase import KEY_NAME, refuse_secret_in
 from approver_gui.keys.store import Protection
@@ -70,11 +70,11 @@ class HasRoots(Protocol):
 class CertificateActions(ClusterInfo):
     """The set-up actions that handle certificates."""
 
-    def fetch_papers(self) -> SetupFacts:
+    def fetch_certificates(self) -> SetupFacts:
         plane = control_plane_of(self)
         described = self.read_facts().described
-        if self.plane_trouble:
-            raise self.plane_trouble
+        if self.aws_error:
+            raise self.aws_error
         certificates = described.certificates if described else {}
         if not certificates:
             raise wrong_state_error(
@@ -117,16 +117,16 @@ class CertificateActions(ClusterInfo):
         require_cluster(self)
         return self._take({self.files.place(root): read_file(path, reading.MAX_FILE_BYTES)})
 
-    def save_request(self, path: Path, *, with_papers: bool = False) -> None:
+    def save_request(self, path: Path, *, with_certificates: bool = False) -> None:
         """Write the CSR to a new file.
 
-        With ``with_papers``, the certificates that prove the origin of its key are written to
-        the same folder.
+        With ``with_certificates``, the certificates that prove the origin of its key are
+        written to the same folder.
         """
         certs = self.files.read_certificates()
         csr = _request_of(certs)
         with ExitStack() as stack:
-            for place, pem in self.files.places(certs, BEFORE) if with_papers else ():
+            for place, pem in self.files.places(certs, BEFORE) if with_certificates else ():
                 if pem is not None and pem is not csr:
                     stack.enter_context(companion_file(path.with_name(place.name), pem))
             write_file(path, csr)
@@ -190,7 +190,7 @@ class CertificateActions(ClusterInfo):
                 JournalEvent.DOUBTS_ACCEPTED,
                 checks=tuple(finding.check_id for finding in chosen),
                 words=tuple(str(finding.words) for finding in chosen),
-                papers=facts.papers_digest,
+                papers=facts.certificates_digest,
                 reason=reason.strip(),
             )
         return self.read_local_facts()
@@ -407,8 +407,8 @@ class CertificateActions(ClusterInfo):
         shown = self.facts
         facts = self.read_facts()
         require_typed(self, typed)  # refreshing may have found a different cluster
-        if self.plane_trouble:
-            raise self.plane_trouble
+        if self.aws_error:
+            raise self.aws_error
         if facts.is_ours:
             cert = facts.cluster_certificate
             if cert and facts.noted.attempt is InitialisationAttempt.UNKNOWN:
@@ -486,8 +486,8 @@ def _request_of(certs: ClusterCertificates) -> bytes:
 
 def require_verified(facts: SetupFacts) -> None:
     title = say("The cluster is not verified")
-    if facts.folder_trouble:
-        raise facts.folder_trouble
+    if facts.folder_error:
+        raise facts.folder_error
     if facts.missing or not facts.findings:
         message = say("Missing: {files}.").format(files=listed(download_names(facts.missing)))
         raise RefusedError(title, message, say("Import the certificate files first."))
@@ -500,16 +500,16 @@ def require_verified(facts: SetupFacts) -> None:
 
 def require_as_shown(shown: SetupFacts | None, facts: SetupFacts) -> None:
     """Raise RefusedError if the files have changed since the user saw them."""
-    if shown is not None and _marks(shown) != _marks(facts):
+    if shown is not None and _certificate_state(shown) != _certificate_state(facts):
         raise wrong_state_error(
             say("The files in the working folder have changed since they were shown."),
             say("Review them again before you decide."),
         )
 
 
-def _marks(facts: SetupFacts) -> tuple[object, ...]:
+def _certificate_state(facts: SetupFacts) -> tuple[object, ...]:
     issuer = (facts.issuer.paper, facts.issuer.above) if facts.issuer else None
-    return facts.cluster_id, facts.papers_digest, facts.signed, issuer
+    return facts.cluster_id, facts.certificates_digest, facts.signed, issuer
 
 
 def _certificate_files(folder: Path) -> tuple[Path, ...]:
@@ -539,5 +539,5 @@ def _judged(facts: SetupFacts, signed: bytes, issuer: bytes) -> dict[str, Fact]:
         "verified": tuple(
             f"{finding.check_id} {finding.verdict.value}" for finding in facts.findings
         ),
-        "papers": facts.papers_digest,
+        "papers": facts.certificates_digest,
     }

@@ -24,7 +24,7 @@ from approver_gui.errors import (
     RefusedError,
 )
 from approver_gui.flows.ceremony.model import wrong_state_error
-from approver_gui.flows.setup.cluster_info import (
+from approver_gui.flows.setup.action_base import (
     ClusterInfo,
     cluster_lock,
     control_plane_of,
@@ -81,7 +81,7 @@ def wait_for_state(
     reached: Callable[[ClusterDescription], bool],
     *,
     pause: Callable[[float], bool],
-    tell: Callable[[ClusterDescription, float], None],
+    on_progress: Callable[[ClusterDescription, float], None],
     limits: WaitLimits = DEFAULT_LIMITS,
     hopeless: Collection[str] = HOPELESS,
     clock_s: Callable[[], float] = time.monotonic,
@@ -89,8 +89,8 @@ def wait_for_state(
     """Poll a cluster until ``reached`` is true or the user cancels.
 
     Returns the last description of the cluster. ``pause`` sleeps for the given seconds, or
-    until the user cancels, and returns whether the wait was cancelled. ``tell`` is called with
-    the description and the elapsed seconds.
+    until the user cancels, and returns whether the wait was cancelled. ``on_progress`` is
+    called with the description and the elapsed seconds.
     """
     started = clock_s()
     interval = limits.first_s
@@ -98,7 +98,7 @@ def wait_for_state(
     last = plane.describe(cluster_id)
     while True:
         if not failures:
-            tell(last, clock_s() - started)
+            on_progress(last, clock_s() - started)
             if reached(last):
                 return last
             if last.state in hopeless:
@@ -179,7 +179,7 @@ def plan(described: ClusterDescription, *, is_real: bool = True) -> TearDownPlan
 class TearDown:
     """The deletion of one cluster and its HSMs.
 
-    ``pause`` and ``tell`` have the same meaning as in :func:`wait_for_state`.
+    ``pause`` and ``on_progress`` have the same meaning as in :func:`wait_for_state`.
     """
 
     def __init__(
@@ -187,13 +187,18 @@ class TearDown:
         plane: ControlPlane,
         journal: Journal,
         pause: Callable[[float], bool],
-        tell: Callable[[ClusterDescription, float], None],
+        on_progress: Callable[[ClusterDescription, float], None],
         limits: WaitLimits = DEFAULT_LIMITS,
     ) -> None:
         self._plane = plane
         self._journal = journal
         self._wait_for = partial(
-            wait_for_state, plane, pause=pause, tell=tell, limits=limits, hopeless=()
+            wait_for_state,
+            plane,
+            pause=pause,
+            on_progress=on_progress,
+            limits=limits,
+            hopeless=(),
         )
 
     def go(self, shown: TearDownPlan, typed: str) -> bool:
@@ -319,10 +324,10 @@ class ClusterActions(ClusterInfo):
         self.adopt(self.target.cluster_id or self.cluster_id)
         return self.read_facts()
 
-    def create_cluster(self, wish: NewCluster) -> SetupFacts:
+    def create_cluster(self, new_cluster: NewCluster) -> SetupFacts:
         """Create a cluster. It costs nothing until it has an HSM."""
         plane = control_plane_of(self)
-        if not self.target.is_rehearsal and (problem := wish.problem_at_aws()):
+        if not self.target.is_rehearsal and (problem := new_cluster.problem_at_aws()):
             raise wrong_state_error(problem, say("Choose a different HSM type or mode."))
         if self.cluster_id:
             message = say("A cluster is already selected: {cluster}.")
@@ -330,9 +335,9 @@ class ClusterActions(ClusterInfo):
                 message.format(cluster=self.cluster_id),
                 say("Continue with this cluster, or deselect it first."),
             )
-        facts: dict[str, Fact] = {"kind": wish.hsm_type, "subnets": wish.subnets}
+        facts: dict[str, Fact] = {"kind": new_cluster.hsm_type, "subnets": new_cluster.subnets}
         with journalled_change(self, Task.CLUSTER_CREATION, **facts):
-            created = plane.create(wish)
+            created = plane.create(new_cluster)
             hint = say(
                 "The cluster was created. Check the list of clusters, and do not create"
                 " another one."
@@ -352,8 +357,8 @@ class ClusterActions(ClusterInfo):
         with cluster_lock(self):
             facts = self.read_facts()
             described = facts.described
-            if self.plane_trouble:
-                raise self.plane_trouble
+            if self.aws_error:
+                raise self.aws_error
             zones = {hsm.zone for hsm in described.hsms} if described else set()
             if described and not described.is_initialised and zone in zones:
                 raise wrong_state_error(
@@ -377,11 +382,13 @@ class ClusterActions(ClusterInfo):
         return self.read_facts()
 
     def wait(
-        self, pause: Callable[[float], bool], tell: Callable[[ClusterDescription, float], None]
+        self,
+        pause: Callable[[float], bool],
+        on_progress: Callable[[ClusterDescription, float], None],
     ) -> SetupFacts:
         plane = control_plane_of(self)
         require_cluster(self)
-        wait_for_state(plane, self.cluster_id, is_settled, pause=pause, tell=tell)
+        wait_for_state(plane, self.cluster_id, is_settled, pause=pause, on_progress=on_progress)
         return self.read_facts()
 
     def tear_down_plan(self) -> TearDownPlan:
@@ -396,9 +403,9 @@ class ClusterActions(ClusterInfo):
         shown: TearDownPlan,
         typed: str,
         pause: Callable[[float], bool],
-        tell: Callable[[ClusterDescription, float], None],
+        on_progress: Callable[[ClusterDescription, float], None],
     ) -> bool:
-        work = TearDown(control_plane_of(self), self.services.journal, pause, tell)
+        work = TearDown(control_plane_of(self), self.services.journal, pause, on_progress)
         try:
             with cluster_lock(self):
                 return work.go(shown, typed)

@@ -44,7 +44,7 @@ class Price:
     currency: str
     noted_on: str
 
-    def words(self) -> Sentence:
+    def message(self) -> Sentence:
         message = say("{price} {currency} per HSM-hour ({source}; as of {date})")
         return message.format(
             price=self.per_hsm_hour, currency=self.currency, source=_SOURCE, date=self.noted_on
@@ -118,15 +118,15 @@ class CostMeter:
         """The cost of one more day with the current HSMs."""
         return _rounded(24 * self.running * self.price.per_hsm_hour)
 
-    def words(self) -> Sentence:
+    def message(self) -> Sentence:
         message = _STOPPED if self.since is None else _RUNS
         if not self.is_known:
             message = _UNKNOWN
         return message.format(
             cluster=self.cluster_id,
             since=_to_the_minute(self.since or self.now),
-            running=hsm_words(self.running),
-            hours=_hour_words(self.hsm_hours),
+            running=hsm_count_text(self.running),
+            hours=_hour_count_text(self.hsm_hours),
             cost=self.cost,
             currency=self.price.currency,
             day=self.per_day,
@@ -139,7 +139,7 @@ class CostMeter:
             message = _FROM_CREATION
         else:
             message = _FROM_JOURNAL
-        return message.format(price=self.price.words())
+        return message.format(price=self.price.message())
 
 
 def spans_of(
@@ -149,7 +149,7 @@ def spans_of(
 
     If ``described`` is None, only the journal is used.
     """
-    created, gone = _acts(cluster_id, entries)
+    created, gone = _hsm_times(cluster_id, entries)
     existing = created.keys() - gone.keys()
     created_at = None
     if described:
@@ -182,7 +182,7 @@ def read_meter(
     if described and any(hsm.state != GONE for hsm in described.hsms):
         is_known = any(span.until is None for span in spans)
     elif described:  # AWS may not list a new HSM yet
-        created, gone = _acts(cluster_id, entries)
+        created, gone = _hsm_times(cluster_id, entries)
         is_known = all(hsm in gone or now >= at + LISTED_BY for hsm, at in created.items())
     return CostMeter(cluster_id, spans, now, price, is_complete, is_known)
 
@@ -203,16 +203,16 @@ def reminder(meter: CostMeter, every_h: int, seen_at: datetime | None) -> Remind
     return Reminder(at, is_due=at <= meter.now)
 
 
-def reminder_words(meter: CostMeter) -> Sentence:
+def reminder_message(meter: CostMeter) -> Sentence:
     message = say("{meter} Delete the cluster if you no longer need it.")
-    return message.format(meter=meter.words())
+    return message.format(meter=meter.message())
 
 
-def hsm_words(count: int) -> Sentence:
+def hsm_count_text(count: int) -> Sentence:
     return say("1 HSM") if count == 1 else say("{count} HSMs").format(count=count)
 
 
-def _hour_words(count: int) -> Sentence:
+def _hour_count_text(count: int) -> Sentence:
     return say("1 HSM-hour") if count == 1 else say("{count} HSM-hours").format(count=count)
 
 
@@ -220,7 +220,7 @@ def _to_the_minute(moment: datetime) -> str:
     return f"{utc(moment)[:16].replace('T', ' ')} UTC"
 
 
-def _acts(
+def _hsm_times(
     cluster_id: str, entries: Iterable[Entry]
 ) -> tuple[Mapping[str, datetime], Mapping[str, datetime]]:
     """Return the first creation time and the last deletion time of each HSM."""

@@ -14,15 +14,15 @@ from approver_gui.cluster.certificates import (
     read_folder,
 )
 from approver_gui.errors import CertificateError, FileAccessError
-from approver_gui.flows.files import (
+from approver_gui.flows.setup.action_base import ISSUER, SIGNED
+from approver_gui.flows.setup.authority_management import AuthorityManager
+from approver_gui.flows.setup.steps import findings_text
+from approver_gui.flows.user_files import (
     companion_file,
     read_file,
     require_writable,
     write_file,
 )
-from approver_gui.flows.setup.authority_management import AuthorityManager
-from approver_gui.flows.setup.cluster_info import ISSUER, SIGNED
-from approver_gui.flows.setup.steps import findings_text
 from approver_gui.keys.passphrase import FILE_NAME, refuse_secret_in
 from approver_gui.signing.checks import Finding, Verdict
 from approver_gui.signing.messages import Secret

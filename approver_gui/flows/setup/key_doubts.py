@@ -124,13 +124,13 @@ def restore_doubts(
         return ()
     first_keys: dict[str, str] = {}
     doubts: dict[str, KeyDoubt] = {}
-    acts = (
+    events = (
         JournalEvent.KEY_CHANGED,
         _REGISTERED,
         JournalEvent.REGISTRATION_DOUBTED,
         JournalEvent.REGISTRATION_CONFIRMED,
     )
-    for entry in linked_history(journal, cluster_id, *acts):
+    for entry in linked_history(journal, cluster_id, *events):
         user = user_in(entry)
         if entry.position < restore.position:
             if entry.event == JournalEvent.KEY_CHANGED:
@@ -163,12 +163,12 @@ def counted_doubts(
 
 
 def _doubts_of(journal: Journal, cluster_id: str) -> tuple[KeyDoubt, ...]:
-    acts = (
+    events = (
         JournalEvent.REGISTRATION_DOUBTED,
         JournalEvent.REGISTRATION_DISOWNED,
         JournalEvent.REGISTRATION_CONFIRMED,
     )
-    recorded = recorded_doubts(cluster_history(journal, cluster_id, *acts))
+    recorded = recorded_doubts(cluster_history(journal, cluster_id, *events))
     return recorded + restore_doubts(journal, cluster_id, latest_restore(journal, cluster_id))
 
 
@@ -183,9 +183,9 @@ def request_registration(journal: Journal, doubt: KeyDoubt) -> None:
         journal.record(JournalEvent.REGISTRATION_DOUBTED, **_facts_of(doubt))
 
 
-def other_key_error(roster: Roster, ident: str, fingerprint: bytes) -> RefusedError | None:
+def other_key_error(roster: Roster, user_id: str, fingerprint: bytes) -> RefusedError | None:
     """Return the error if a user who must register the roster's key has used another."""
-    member = next((it for it in roster.members if it.user_id == ident), None)
+    member = next((it for it in roster.members if it.user_id == user_id), None)
     if member is None or member.key is None or member.key.fingerprint() == fingerprint:
         return None
     detail = say("The roster's key of {user} has these comparison words: {words}.")

@@ -28,7 +28,7 @@ from approver_gui.tokens.findings import VERDICT_LABELS
 
 Rows = Iterator[tuple[Sentence, Value]]
 
-STANDING_WORDS = {
+STATUS_LABELS = {
     StepStatus.DONE: say("proven"),
     StepStatus.PASSED: say("done earlier, not proven here"),
     StepStatus.NEXT: say("to be done"),
@@ -86,11 +86,9 @@ def _key_warnings(steps: tuple[StepView, ...]) -> list[Sentence]:
 
 
 def _outcome(steps: tuple[StepView, ...]) -> tuple[Verdict, Sentence]:
-    if stopped := [
-        step_view for step_view in steps if step_view.standing is StepStatus.STOPPED
-    ]:
+    if stopped := [step_view for step_view in steps if step_view.status is StepStatus.STOPPED]:
         return Verdict.STOP, say("Stopped at: {step}.").format(step=stopped[0].title)
-    if ahead := [step_view for step_view in steps if not step_view.is_behind]:
+    if ahead := [step_view for step_view in steps if not step_view.is_finished]:
         message = say(
             "The set-up is not finished, so this is not a final report. Next step: {step}."
         )
@@ -98,7 +96,7 @@ def _outcome(steps: tuple[StepView, ...]) -> tuple[Verdict, Sentence]:
     if _key_warnings(steps):
         message = say("Finished, but a key can be extracted from the HSMs.")
         return Verdict.DOUBT, message
-    if passed := [step_view for step_view in steps if step_view.standing is StepStatus.PASSED]:
+    if passed := [step_view for step_view in steps if step_view.status is StepStatus.PASSED]:
         message = say("Finished; {count} earlier steps are not proven here.")
         if len(passed) == 1:
             message = say("Finished; 1 earlier step is not proven here.")
@@ -110,7 +108,7 @@ def _steps(steps: tuple[StepView, ...]) -> Section:
     lines = (
         (
             step_view.title,
-            STANDING_WORDS[step_view.standing],
+            STATUS_LABELS[step_view.status],
             step_view.missing or step_view.proven or say("nothing"),
         )
         for step_view in steps
@@ -121,8 +119,8 @@ def _steps(steps: tuple[StepView, ...]) -> Section:
 
 def _cluster(facts: SetupFacts, target: SetupTarget) -> Rows:
     yield say("Cluster"), facts.cluster_id or say("unknown")
-    yield say("Control plane"), target.words()
-    yield say("Connection"), target.connection.words()
+    yield say("Control plane"), target.label()
+    yield say("Connection"), target.connection.label()
     yield say("Last queried"), facts.asked_at
     described = facts.described
     if described is not None:
@@ -207,7 +205,7 @@ def _initialisation(facts: SetupFacts, backed_up_at: datetime | None) -> Rows:
         yield say("Started on this computer"), noted.attempted_at
     if noted.initialised_at:
         yield say("Completed, according to the journal"), noted.initialised_at
-    yield say("Status in the journal"), _ATTEMPT_WORDS[noted.attempt]
+    yield say("Status in the journal"), _ATTEMPT_LABELS[noted.attempt]
     if issuer:
         yield say("Issuing certificate"), issuer.paper.subject
         if issuer.above:
@@ -362,12 +360,12 @@ def _journal(
         say("The journal"),
         tuple(rows),
         columns=(say("Entry"), say("Time"), say("Action")),
-        lines=tuple((str(number), utc(at), action) for number, at, action in noted.acts),
+        lines=tuple((str(number), utc(at), action) for number, at, action in noted.events),
         note=note,
     )
 
 
-_ATTEMPT_WORDS = {
+_ATTEMPT_LABELS = {
     InitialisationAttempt.NONE: say("never started on this computer"),
     InitialisationAttempt.UNKNOWN: say("started, outcome not recorded"),
     InitialisationAttempt.REFUSED: say("refused"),

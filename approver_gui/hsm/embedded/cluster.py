@@ -18,7 +18,7 @@ from pathlib import Path
 from typing import Self
 
 from approver_gui.errors import FileAccessError, RefusedError, file_advice
-from approver_gui.files import locked, make_private_folder
+from approver_gui.filesystem import locked, make_private_folder
 from approver_gui.hsm.embedded import ownership, rules
 from approver_gui.hsm.embedded.access import about_account, about_user, place
 from approver_gui.hsm.embedded.audit import LogEvent, as_log_events, as_text, microseconds
@@ -146,7 +146,7 @@ class Status:
 
 
 def status_of_state(path: Path, state: ClusterData) -> Status:
-    owner_info = state.deed
+    owner_info = state.ownership
     return Status(
         path=path,
         cluster_id=owner_info.cluster_id if owner_info else "",
@@ -254,7 +254,7 @@ class Cluster:
         if not hsms:
             state = ownership.without_unit(state, serials[0])
         owner_info = ownership.new_ownership(foundry, clock(), letters)
-        create(path, replace(state, needs_two_units=needs_two_units, deed=owner_info))
+        create(path, replace(state, needs_two_units=needs_two_units, ownership=owner_info))
 
     def __enter__(self) -> Self:
         return self
@@ -273,14 +273,14 @@ class Cluster:
         try:
             with self._transaction() as turn:
                 now = self._now(turn.state)
-                world = Environment(
+                environment = Environment(
                     now,
                     self._random,
                     self._safe,
                     self._living.is_logged_in,
                     partial(read_client_certificate, self.path),
                 )
-                outcome = rules.execute(turn.state, session, request, world)
+                outcome = rules.execute(turn.state, session, request, environment)
                 turn.state = outcome.state
                 self._log(turn, outcome.session.id or session.id, *outcome.log)
                 if outcome.session.id not in (_NO_SESSION, session.id):
@@ -306,9 +306,9 @@ class Cluster:
 
     # --- Ownership ---
 
-    def deed(self) -> Ownership | None:
+    def read_ownership(self) -> Ownership | None:
         with self._transaction() as turn:
-            return turn.state.deed
+            return turn.state.ownership
 
     def initialise(self, signed: bytes, anchor: bytes) -> None:
         """Initialise the cluster (see ``ownership.initialised``) and start its audit log."""

@@ -160,7 +160,7 @@ ENTRY_BYTES = 245
 """The maximum bytes hashed per registration entry; not a multiple of the record size."""
 # Only the first name is published. The other two follow the same pattern, so that no code comes
 # to rely on their plain service names.
-_WORDS = {
+_MESSAGES = {
     Service.USER: "user-management",
     Service.QUORUM: "quorum-management",
     Service.CLUSTER: "cluster-management",
@@ -177,7 +177,7 @@ def token_file(token: StoredToken) -> bytes:
     return _json(
         {
             "version": "2.0",
-            "service": _WORDS.get(token.service, token.service.value),
+            "service": _MESSAGES.get(token.service, token.service.value),
             **key,
             "approval_data": _base64(token.approval_data),
             "token": _base64(token.digest),

@@ -31,7 +31,7 @@ OpenSC, Yubico PIV Tool and SafeNet's client.
 class CardKey:
     """A key on a smart card."""
 
-    ident: str  # the key's ID on the smart card, in hex
+    key_id: str  # the key's ID on the smart card, in hex
     label: str  # as stored on the smart card; untrusted text
     public: rsa_key.PublicKey
 

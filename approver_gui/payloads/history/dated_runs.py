@@ -64,7 +64,7 @@ def with_accounts_of_month(runs: Iterable[PaymentRun]) -> tuple[PaymentRun, ...]
 
 def without_repeats(runs: Iterable[PaymentRun]) -> tuple[PaymentRun, ...]:
     """Return a baseline's runs, keeping only the last copy if files overlap."""
-    kept = list[PaymentRun]()
+    remaining = list[PaymentRun]()
     by_day = dict[int | None, list[PaymentRun]]()
     for run in reversed([*runs]):
         later = by_day.setdefault(run.day, [])
@@ -78,8 +78,8 @@ def without_repeats(runs: Iterable[PaymentRun]) -> tuple[PaymentRun, ...]:
         )
         if not is_repeat:
             later.append(run)
-            kept.append(run)
-    return tuple(kept[::-1])
+            remaining.append(run)
+    return tuple(remaining[::-1])
 
 
 def count_dates(payments: Sequence[Payment]) -> int:

@@ -65,7 +65,7 @@ _VERSION = 1001
 _RELEASE = 1002
 _EPOCH = 1003
 _SUMMARY = 1004
-_MADE = 1006
+_BUILD_TIME = 1006
 _SIZE = 1009
 _VENDOR = 1011
 _MACHINE = 1022
@@ -437,7 +437,7 @@ def _privileged_files(
 
 
 def _about(header: _Header, version: str) -> tuple[tuple[Value, Value], ...]:
-    built = header.claim(_MADE)
+    built = header.claim(_BUILD_TIME)
     size = header.claim(_SIZE)
     return (
         (say("Name"), header.claim(_NAME)),

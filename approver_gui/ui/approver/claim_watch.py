@@ -9,7 +9,7 @@ from PySide6.QtCore import QObject, Signal
 from PySide6.QtWidgets import QApplication
 
 from approver_gui.flows.approving.checks.token_opened import TokenOpened
-from approver_gui.flows.approving.folder_claims import look_again
+from approver_gui.flows.approving.folder_claims import scan_again
 from approver_gui.ui.controls.worker import Timer, Worker, ignore
 
 _POLL_MS = 3000
@@ -34,7 +34,7 @@ class ClaimWatch(QObject):
         files = [opened.related for opened in self._tokens]
         if not self._worker.is_busy:
             self._worker.run(
-                lambda: any(look_again(it) is not it for it in files), self._report, ignore
+                lambda: any(scan_again(it) is not it for it in files), self._report, ignore
             )
 
     def _report(self, has_changed: bool) -> None:

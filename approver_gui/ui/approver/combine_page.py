@@ -14,7 +14,6 @@ from PySide6.QtGui import QKeySequence, QShortcut, QShowEvent
 from PySide6.QtWidgets import QApplication, QLineEdit, QPushButton, QWidget
 
 from approver_gui.errors import ApproverError
-from approver_gui.flows.files import free_name, write_file
 from approver_gui.flows.folder_timeout import ask_quickly
 from approver_gui.flows.gate.objections import Clearance, Remedy, decide, messages_of, remedy_of
 from approver_gui.flows.merging.combiner import (
@@ -28,6 +27,7 @@ from approver_gui.flows.merging.combiner import (
 from approver_gui.flows.merging.input_files import InputFile, InputKind, problem_of, read_inputs
 from approver_gui.flows.merging.roster_requirement import KEY_LIST_EXAMPLE, RosterRequiredError
 from approver_gui.flows.merging.session import KEY_KINDS, CombineSession, CombineState
+from approver_gui.flows.user_files import free_name, write_file
 from approver_gui.journal import Journal
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.token_file import ServiceToken
@@ -71,9 +71,9 @@ from approver_gui.ui.controls.widgets import (
     Heading,
     Label,
     button,
-    button_words,
     copy_text,
     plain_tip,
+    safe_button_text,
     set_accessible,
 )
 from approver_gui.ui.controls.worker import Timer
@@ -172,8 +172,10 @@ class _FileRow(QWidget):
             field.editingFinished.connect(lambda: rename(field.text().strip()))
         self.username.setFixedWidth(scaled(_NAME_WIDTH))
         self.status = StatusLine(line.mark, line.status, wrap=True)
-        self.status.words.setFocusPolicy(Qt.FocusPolicy.TabFocus)
-        set_accessible(self.status.words, f"{line.username} {file_name}".strip(), line.status)
+        self.status.message_label.setFocusPolicy(Qt.FocusPolicy.TabFocus)
+        set_accessible(
+            self.status.message_label, f"{line.username} {file_name}".strip(), line.status
+        )
         self.remove = button(tr("Remove"), remove, role="link")
         self.remove.setAccessibleDescription(file_name)
         layout = hbox(
@@ -206,7 +208,7 @@ class SaveRejectedDialog(TaskDialog):
     def is_complete(self) -> bool:
         return self.is_filled_in()
 
-    def act(self) -> None:
+    def submit(self) -> None:
         self.succeed()
         self.wanted.emit(decide(self._objections, self.reason.text(), self._objections))
 
@@ -244,7 +246,7 @@ class CombinePage(FileDropPage):
         self.bar = MessageBar()
         self.note = MessagePanel("note")
         self.copy = button(tr("Copy"), lambda: copy_text(self.argument, self.copy))
-        self.saved = MessagePanel("good", acts=(self.copy,))
+        self.saved = MessagePanel("good", buttons=(self.copy,))
         self.set_aside = SetAsidePanel()
         self.other_tokens = OtherTokensPanel(self._switch_to)
         notes = (self.other_tokens, self.note, self.set_aside)
@@ -490,12 +492,12 @@ class CombinePage(FileDropPage):
         self._render_rows([*_lines(state)])
         self._render_messages(result)
         self.words.setVisible(result is not None)
-        self.subject.tell(tr("Make one file for cloudhsm-cli. You need no connection."))
+        self.subject.show_or_hide(tr("Make one file for cloudhsm-cli. You need no connection."))
         self.missing.hide()
         count = _describe_count(result) if result else ""
         if count != self.counted.text():
             announce(self, count)
-        self.counted.tell(count)
+        self.counted.show_or_hide(count)
         self.details.setVisible(result is not None and result.sheet is None)
         self.save.setText(tr("Save combined file..."))
         self.save.setEnabled(result is not None and result.can_save(with_unverified=True))
@@ -512,9 +514,9 @@ class CombinePage(FileDropPage):
         start = token_start(token) if is_bare or not result.tally.policy.requires_sheet else ""
         self.words.show_digest(digest, token_start=start, is_bare=is_bare)
         self.bare_words.show_digest(digest)
-        self.subject.tell(describe_token(token))
+        self.subject.show_or_hide(describe_token(token))
         if missing := result.tally.missing - unverified:
-            self.missing.tell(tr("Missing: {count}").format(count=missing))
+            self.missing.show_or_hide(tr("Missing: {count}").format(count=missing))
         elif unverified:
             self.save.setText(tr("Save with {count} not verified...").format(count=unverified))
 
@@ -562,7 +564,7 @@ class CombinePage(FileDropPage):
     def _render_messages(self, result: Combination | None) -> None:
         state = self._state
         error = self._state.result
-        self.bar.show_trouble(state.failure)
+        self.bar.show_error(state.failure)
         mark = "note"
         caption = ""
         note = ""
@@ -578,7 +580,7 @@ class CombinePage(FileDropPage):
             caption = translate(error.title)
             note = f"{translate(error.detail)} {step}"
         elif isinstance(error, ApproverError):
-            self.bar.show_trouble(state.failure or error)
+            self.bar.show_error(state.failure or error)
         elif result is None:
             has_replies = any(file.kind not in KEY_KINDS for file in state.files)
             note = (
@@ -605,11 +607,11 @@ class CombinePage(FileDropPage):
         if result is None and state.own_rejection:
             mark = "doubt"
             note = f"{note}\n{translate(state.own_rejection.message)}".strip()
-        self.note.tell(note, mark, caption)
+        self.note.show_or_hide(note, mark, caption)
         self.set_aside.show_state(state)
         saved = tr("Saved. Add this to the cloudhsm-cli command:")
         usage = f"{self.argument}\n{translate(SESSION_RULE)}"
-        self.saved.tell(usage if state.saved else "", caption=saved)
+        self.saved.show_or_hide(usage if state.saved else "", caption=saved)
 
     def _show_time(self) -> None:
         """Update the countdown, and the links that end when a token expires."""
@@ -672,11 +674,11 @@ class OtherTokensPanel(MessagePanel):
             text = template.format(file=self._name_of(shown[0]), count=len(others))
         if text != self._text:
             self._text = text
-            self.tell(text, "doubt" if state.was_saved else "note")
+            self.show_or_hide(text, "doubt" if state.was_saved else "note")
             announce(self, text)
 
     def _add_link(self, file: InputFile, token: ServiceToken) -> None:
-        label = tr("Switch to {file}").format(file=button_words(self._name_of(file)))
+        label = tr("Switch to {file}").format(file=safe_button_text(self._name_of(file)))
         link = button(label, partial(self._switch_to, token), role="link")
         description = window_text(f"{file.name}: {describe_token(token)}")
         link.setToolTip(plain_tip(description))
@@ -727,7 +729,7 @@ class SetAsidePanel(MessagePanel):
                 " again by itself."
             )
             lines.append(advice.format(files=_names(unverified)))
-        self.tell("\n".join(lines) if files else "")
+        self.show_or_hide("\n".join(lines) if files else "")
         self.setToolTip(plain_tip(_names(files)))
 
 

@@ -6,7 +6,7 @@ from pathlib import Path
 
 from PySide6.QtCore import Signal
 
-from approver_gui.flows.files import (
+from approver_gui.flows.user_files import (
     MOUNTS,
     Drive,
     Drives,
@@ -44,7 +44,7 @@ class EjectNotice(MessagePanel):
             tr("Eject drive"),
             lambda: self.release_asked.emit(self._drive and self._drive.place),
         )
-        super().__init__("waiting", acts=(self.release,) if is_live() else ())
+        super().__init__("waiting", buttons=(self.release,) if is_live() else ())
         self._mounts = mounts
         self._devices = devices
         self._drives = drives
@@ -55,13 +55,13 @@ class EjectNotice(MessagePanel):
         self._drive = drive_of(path, self._mounts, self._drives)
         self._poll_timer.turn(on=self._drive is not None)
         if self._drive is None:
-            self.tell("")
+            self.show_or_hide("")
             return
         message = tr("Eject {stick} in the file manager before you remove it.")
         if is_live():
             message = tr("Eject {stick} before you remove it.")
             self.release.show()
-        self.tell(message.format(stick=self._drive.name), "waiting")
+        self.show_or_hide(message.format(stick=self._drive.name), "waiting")
 
     def _on_poll(self) -> None:
         if self._drive is None or is_mounted(self._drive, self._mounts, self._drives):
@@ -79,7 +79,7 @@ class EjectNotice(MessagePanel):
                 "{stick} was removed. The file had already been written to it completely."
             )
             mark = "note"
-        self.tell(message.format(stick=self._drive.name), mark)
+        self.show_or_hide(message.format(stick=self._drive.name), mark)
 
 
 class StickNotice(Surface):
@@ -88,10 +88,10 @@ class StickNotice(Surface):
     def __init__(self) -> None:
         super().__init__("tint")
         # One line each, so that a change never moves the rows below.
-        self.title, self.words = ElidedLabel(role="strong"), ElidedLabel(role="small")
+        self.title, self.message_label = ElidedLabel(role="strong"), ElidedLabel(role="small")
         self.choose = button("", role="primary")
         icon = Icon("usb", lambda: colours().accent, 26)
-        texts = vbox(None, self.title, self.words, spacing=1)
+        texts = vbox(None, self.title, self.message_label, spacing=1)
         self.setLayout(
             hbox(icon, texts, self.choose, spacing=14, margin=(16, 10, 16, 10), grows=1)
         )
@@ -101,15 +101,15 @@ class StickNotice(Surface):
         names = [tr("USB drive {name}").format(name=name) for name in drives]
         names += [tr("Folder {path}").format(path=folder)] if folder else []
         title = " \u00b7 ".join(names) or tr("No drive or folder yet")
-        words = tr("New operations, tokens and receipts appear here automatically.")
+        message = tr("New operations, tokens and receipts appear here automatically.")
         label = tr("Change drive or folder...")
         if not names:
-            words = tr("Plug in a USB drive, or choose the folder that the coordinator uses.")
+            message = tr("Plug in a USB drive, or choose the folder that the coordinator uses.")
             label = tr("Choose drive or folder...")
         self.title.show_text(title)
-        self.words.show_text(status or words)
+        self.message_label.show_text(status or message)
         self.choose.setText(label)
-        self.choose.setAccessibleDescription(f"{self.title.accessibleName()}. {words}")
+        self.choose.setAccessibleDescription(f"{self.title.accessibleName()}. {message}")
 
 
 def place_of(path: Path, drives: Sequence[Path]) -> str:

@@ -61,7 +61,7 @@ class _KeySecretFields(KeyFields):
 class BackupTestDialog(TaskDialog):
     """The dialog that decrypts a backup and lists its contents. It starts with ``place``."""
 
-    enter_acts = True
+    enter_submits = True
     has_badge = False
 
     def __init__(
@@ -109,7 +109,7 @@ class BackupTestDialog(TaskDialog):
     def _inspect(self, place: Path) -> None:
         self._place = place
         self._place_label.show_text(str(place))
-        self.trouble.show_trouble(None)
+        self.message_bar.show_error(None)
         self._show_contents(None)
         self._set_working(working=True)
         job = partial(in_folder, place, partial(list_contents, place))
@@ -125,7 +125,7 @@ class BackupTestDialog(TaskDialog):
         self._keys = [_KeySecretFields(self, key, has_records=has_records) for key in keys]
         self.unsaved_fields = (self.code, *(fields.code for fields in self._keys))
         self.form.setRowVisible(self.code, has_records)
-        self.go_on()
+        self.finish_step()
         next(iter(self._empty()), self._folder).setFocus()
 
     def _set_working(self, *, working: bool) -> None:
@@ -145,7 +145,7 @@ class BackupTestDialog(TaskDialog):
     def is_complete(self) -> bool:
         return self._has_passed or self.is_filled_in()
 
-    def act(self) -> None:
+    def submit(self) -> None:
         contents = self._contents
         if self._has_passed or contents is None:
             self.succeed()
@@ -191,7 +191,7 @@ class BackupTestDialog(TaskDialog):
                 title = tr("The backup passed the test, with warnings")
             self._finish()
         self.question.show_text(title)
-        self.go_on()
+        self.finish_step()
         self._fit(is_new=self._has_passed)
         labels[0].setFocus()
 

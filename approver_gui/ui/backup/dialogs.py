@@ -32,8 +32,8 @@ from approver_gui.flows.backup.with_keys import (
     preselected_keys,
     restore_with_keys,
 )
-from approver_gui.flows.files import is_live
 from approver_gui.flows.folder_timeout import in_folder, require_response
+from approver_gui.flows.user_files import is_live
 from approver_gui.journal import Journal
 from approver_gui.keys.sealed import new_recovery_code
 from approver_gui.keys.store import KeyStore
@@ -133,8 +133,8 @@ class RecordsBackupDialog(TaskDialog):
     Otherwise, the keys that the folder lacks are selected too. ``worker`` reads the drives.
     """
 
-    made = Signal(object)  # CompleteBackup
-    enter_acts = True
+    created = Signal(object)  # CompleteBackup
+    enter_submits = True
     has_badge = False
 
     def __init__(
@@ -153,12 +153,12 @@ class RecordsBackupDialog(TaskDialog):
     ) -> None:
         super().__init__(tr("Back up your records"), tr("Back up now"), parent)
         self._store = store
-        self._kept = status.folder if keeps_folder else None
+        self._backup_folder = status.folder if keeps_folder else None
         self._context = context
         self._journal = journal
         self._drives = drives
         self._chosen = status.folder
-        self._is_made = False
+        self._is_created = False
         self._remembered = status.folder
         self._connected = list[Path]()
         self._coverage = coverage or KeyCoverage(context.places, journal)
@@ -214,7 +214,9 @@ class RecordsBackupDialog(TaskDialog):
         return [key for key in self.keys if key.is_checked]
 
     def _moves_folder(self) -> bool:
-        return self._kept in (None, self.folder.current_value()) or self.renew.isChecked()
+        return (
+            self._backup_folder in (None, self.folder.current_value()) or self.renew.isChecked()
+        )
 
     def _on_renew(self, is_new: bool) -> None:
         for key in self.keys if is_new else ():  # so that one code opens everything
@@ -239,10 +241,10 @@ class RecordsBackupDialog(TaskDialog):
             )
         if not self._moves_folder():
             text = tr("This is an additional backup. Automatic backups still go to {folder}.")
-            text = text.format(folder=self._kept)
+            text = text.format(folder=self._backup_folder)
         if has_key and is_new:
             text += " " + tr("To restore a key, you also need its passphrase.")
-        self._left_out.tell(self._key_warning())
+        self._left_out.show_or_hide(self._key_warning())
         if self._made_at:
             text += " " + tr("Last backup: {when}").format(when=local_time(self._made_at))
         self.setWindowTitle(title)
@@ -288,7 +290,7 @@ class RecordsBackupDialog(TaskDialog):
 
     def _on_folder(self) -> None:
         self._state = _FolderState()
-        self._same_drive.tell("")
+        self._same_drive.show_or_hide("")
         self._render()
         self._check_folder()
 
@@ -319,8 +321,8 @@ class RecordsBackupDialog(TaskDialog):
                 "Your earlier backups are not in this folder. If you continue, automatic"
                 " backups go to this drive instead."
             )
-        self._same_drive.tell(warning.strip())
-        for key in () if self._kept else self.keys:
+        self._same_drive.show_or_hide(warning.strip())
+        for key in () if self._backup_folder else self.keys:
             if key.name in gaps and gaps[key.name].needs_backup and not key.was_clicked:
                 key.box.setChecked(True)
         self._render()
@@ -337,12 +339,12 @@ class RecordsBackupDialog(TaskDialog):
         return ""
 
     def is_complete(self) -> bool:
-        return self._is_made or self.is_filled_in()
+        return self._is_created or self.is_filled_in()
 
-    def act(self) -> None:
+    def submit(self) -> None:
         folder = self.folder.current_value()
         context = self._context
-        if self._is_made or not isinstance(folder, Path):
+        if self._is_created or not isinstance(folder, Path):
             self.succeed()
             return
         is_new = self.renew.isChecked()
@@ -372,21 +374,21 @@ class RecordsBackupDialog(TaskDialog):
             )
 
         worker = context.worker if passphrases else self._worker  # One thread uses the keys.
-        worker.run(write, self._on_made, self.fail, (typed, *passphrases.values()))
+        worker.run(write, self._on_created, self.fail, (typed, *passphrases.values()))
 
     def fail(self, error: ApproverError) -> None:
         super().fail(error)
         _ask_again(error, self.keys, self.code)
         if self.renew.isChecked():  # The code is saved before the journal records the backup.
-            self._left_out.tell(
+            self._left_out.show_or_hide(
                 tr("Keep the new recovery code and any earlier one until a backup succeeds.")
             )
 
-    def _on_made(self, complete: CompleteBackup) -> None:
+    def _on_created(self, complete: CompleteBackup) -> None:
         """Close the dialog, unless the backup is incomplete or its journal is broken."""
-        self._is_made, self.unsaved_fields, backup = True, (), complete.records
+        self._is_created, self.unsaved_fields, backup = True, (), complete.records
         self._is_watching = False
-        self.made.emit(complete)
+        self.created.emit(complete)
         template = tr("Not included, so back it up separately: {path}")
         notes = [template.format(path=path) for path in backup.not_included]
         notes += [] if backup.holds else [translate(BROKEN_JOURNAL)]
@@ -396,10 +398,10 @@ class RecordsBackupDialog(TaskDialog):
         for row in range(self.form.rowCount()):
             self.form.setRowVisible(row, False)
         self._intro.show_text(tr("Records backed up to {path}").format(path=backup.file))
-        self.put_below(MessagePanel("doubt", words="\n".join(notes)))
+        self.put_below(MessagePanel("doubt", message="\n".join(notes)))
         self.cancel.hide()
         self.primary.setText(tr("Done"))
-        self.go_on()
+        self.finish_step()
         self.primary.setFocus()
 
 
@@ -467,7 +469,7 @@ class RestoreRecordsDialog(TaskDialog):
             self.protection = ProtectionField(keyring, self.refresh)
             self.put_below(self.protection)
             self.protection.hide()
-            keyring.look()
+            keyring.check()
         self._sets_aside = False
         self.set_aside = button(tr("Set aside and restore"), self._restore_anyway)
         self.show_below(self.set_aside)
@@ -538,7 +540,7 @@ class RestoreRecordsDialog(TaskDialog):
         self.primary.click()
         self._sets_aside = False
 
-    def act(self) -> None:
+    def submit(self) -> None:
         self.set_aside.hide()
         path = Path(self.file.text())
         code = Secret(self.code.text())
@@ -573,7 +575,7 @@ class RestoreRecordsDialog(TaskDialog):
 class RecordsRestoredDialog(TaskDialog):
     """The result of a restore. It is accepted if the user wants to restore a key next."""
 
-    enter_acts = True
+    enter_submits = True
     has_badge = False
 
     def __init__(self, restored: RestoredRecords, key_action: str, parent: QWidget) -> None:
@@ -589,5 +591,5 @@ class RecordsRestoredDialog(TaskDialog):
         self.cancel.setVisible(bool(key_action))
         self.primary.setFocus()
 
-    def act(self) -> None:
+    def submit(self) -> None:
         self.succeed()

@@ -23,7 +23,7 @@ class ClusterBadge:
     ``colour`` returns the colour for the current scheme.
     """
 
-    words: str
+    text: str
     colour: Callable[[], str]
 
     @property
@@ -61,8 +61,8 @@ class ClusterBadgeLabel(QWidget):
         super().__init__()
         patch = ColourStripe(QSize(PATCH, PATCH))
         patch.show_colour(badge.colour)
-        self.words = Label(badge.words, role="strong", wrap=True)
-        line = hbox(patch, self.words, grows=1)
+        self.message_label = Label(badge.text, role="strong", wrap=True)
+        line = hbox(patch, self.message_label, grows=1)
         line.setAlignment(patch, Qt.AlignmentFlag.AlignVCenter)
         self.setLayout(line)
 

@@ -13,7 +13,7 @@ from approver_gui.ui.controls.worker import Worker
 class KeyringStatus(QObject):
     """The result of searching for the desktop keyring, shared between dialogs.
 
-    ``name`` is None until a keyring is found. ``trouble`` is the error of a failed search, and
+    ``name`` is None until a keyring is found. ``error`` is the error of a failed search, and
     None while searching. If ``may_exist`` is false, as for a portable folder, no search is
     made.
     """
@@ -28,7 +28,7 @@ class KeyringStatus(QObject):
         self._ask = ask
         self._may_exist = may_exist
         self.name: str | None = None
-        self.trouble: ApproverError | None = None
+        self.error: ApproverError | None = None
 
     @property
     def is_absent(self) -> bool:
@@ -36,9 +36,9 @@ class KeyringStatus(QObject):
 
         This is false if a keyring exists but is locked or reports an error.
         """
-        return not self._may_exist or isinstance(self.trouble, KeyringAbsentError)
+        return not self._may_exist or isinstance(self.error, KeyringAbsentError)
 
-    def look(self) -> None:
+    def check(self) -> None:
         self._set_result(None, None)
         if self._may_exist:
             self._worker.run(
@@ -47,5 +47,5 @@ class KeyringStatus(QObject):
 
     def _set_result(self, name: str | None, error: ApproverError | None = None) -> None:
         self.name = name
-        self.trouble = error
+        self.error = error
         self.changed.emit()

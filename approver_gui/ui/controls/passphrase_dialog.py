@@ -17,7 +17,7 @@ from approver_gui.ui.controls.worker import Worker
 class PassphraseDialog(TaskDialog):
     """The dialog that changes a key's passphrase. ``changed`` receives any warning."""
 
-    enter_acts = True
+    enter_submits = True
     is_complete = TaskDialog.is_filled_in
 
     def __init__(
@@ -42,7 +42,7 @@ class PassphraseDialog(TaskDialog):
     def missing_input(self) -> str:
         return self.passphrase.missing_input()
 
-    def act(self) -> None:
+    def submit(self) -> None:
         secrets = self.old.secret(), self.passphrase.secret()
         self._worker.run(partial(self._change, *secrets), self._on_changed, self.fail, secrets)
 

@@ -105,7 +105,7 @@ class RecoveryCodeDialog(TaskDialog):
     out is to discard the backup, which cannot be opened without the recovery code.
     """
 
-    enter_acts = True
+    enter_submits = True
 
     def __init__(
         self,
@@ -144,7 +144,7 @@ class RecoveryCodeDialog(TaskDialog):
     def missing_input(self) -> str:
         return self._recovery.missing_input()
 
-    def act(self) -> None:
+    def submit(self) -> None:
         """Handle the primary button, which is pressed twice.
 
         The first press writes the backup. The second confirms the recovery code and closes the
@@ -182,7 +182,7 @@ class RecoveryCodeDialog(TaskDialog):
 
         def discarded(_result: None) -> None:
             self._recovery.clear()
-            self.go_on()
+            self.finish_step()
             self.reject()
 
         discard = partial(self._custody.discard_backup, self._name, self._path)
@@ -198,7 +198,7 @@ class RecoveryCodeDialog(TaskDialog):
         self.passphrase.clear()
         self._recovery.show_code(code)
         code.wipe()
-        self.go_on()
+        self.finish_step()
         self._intro.hide()
         self.form.setRowVisible(self.passphrase, False)
         self.form.setRowVisible(self._recovery, True)

@@ -236,7 +236,7 @@ class LostAccentsNotice(QObject):
         ).format(name=name)
         change = button(tr("Change passphrase..."), lambda: self._change(name))
         dismiss = button(tr("Dismiss"), lambda: self.withdraw(name))
-        panel = MessagePanel("doubt", words=message, acts=(change, dismiss))
+        panel = MessagePanel("doubt", message=message, buttons=(change, dismiss))
         panel.setObjectName("lost_accents")
         self._rows[name] = widget_of(vbox(None, panel, margin=(24, 8, 24, 0)))
         self._place.addWidget(self._rows[name])

@@ -8,7 +8,7 @@ from approver_gui.journal import Entry, JournalEvent
 from approver_gui.text import Figures, Sentence, say
 from approver_gui.tokens.statements import as_title
 from approver_gui.ui.controls.theme import translate
-from approver_gui.ui.journal.words import fact_words
+from approver_gui.ui.journal.texts import facts_text
 
 _REJECTED = say("You rejected {what}.")
 DECISION_SENTENCES: Mapping[str, Sentence] = {
@@ -35,7 +35,7 @@ def decision_text(entry: Entry) -> str:
     if requesters := values_of(entry.facts.get("requester")):
         what = say("{what} from {requester}").format(what=what, requester=requesters)
     text = translate(DECISION_SENTENCES[entry.event].format(what=what))
-    remarks = fact_words({name: entry.text(name) for name in _REMARKS}, separator=": ")
+    remarks = facts_text({name: entry.text(name) for name in _REMARKS}, separator=": ")
     return f"{text} ({remarks})" if remarks else text
 
 

@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QPlainTextEdit, QSizePolicy
 from approver_gui.flows.approving.checks.checksums import ChecksumOutcome, ChecksumState
 from approver_gui.flows.approving.folder_search import HashingProgress
 from approver_gui.flows.approving.related_files import AttachedSheet
-from approver_gui.payloads.display import COVERAGE_WORDS
+from approver_gui.payloads.display import COVERAGE_LABELS
 from approver_gui.payloads.preview import Coverage
 from approver_gui.text import say
 from approver_gui.ui.controls.blocks import MoreMenu, Rule, StatusLine, Surface
@@ -131,7 +131,7 @@ class ChecksumPanel(Surface):
         self.status = StatusLine(wrap=True)
         self.notice = StatusLine(wrap=True)
         for line in (self.status, self.notice):
-            line.words.setFocusPolicy(Qt.FocusPolicy.TabFocus)
+            line.message_label.setFocusPolicy(Qt.FocusPolicy.TabFocus)
         self._reading = ElidedLabel(role="muted")
         self.progress = progress_bar(tr("Reading your copy"), 100)
         self.cancel = button(tr("Cancel"), role="link")
@@ -161,7 +161,7 @@ class ChecksumPanel(Surface):
         advice = tr("Compare with a checksum from the file's author, not from the requester.")
         is_content = is_checksum_the_content(attached)
         if is_content:
-            advice = f"{translate(COVERAGE_WORDS[Coverage.NONE])} {advice}"
+            advice = f"{translate(COVERAGE_LABELS[Coverage.NONE])} {advice}"
         self._advice.show_text(advice)
         clear(self._notes)
         if is_content and attached.preview:
@@ -210,7 +210,7 @@ class ChecksumPanel(Surface):
         is_current = self.notice.isHidden() and self._busy.isHidden()
         self.status.setVisible((is_current or is_mismatch) and not self._is_in_banner)
         # The result is left out, or the previous one would be spoken just before a new one.
-        self.field.setAccessibleDescription(self.notice.words.text())
+        self.field.setAccessibleDescription(self.notice.message_label.text())
 
     def _on_edited(self) -> None:
         if self._busy.isHidden():

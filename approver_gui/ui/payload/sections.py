@@ -159,7 +159,9 @@ class ExpandingTable(QWidget):
         self._caption = Label(role="small", wrap=True)
         self._layout = vbox(self, self.table, self._caption, spacing=4)
         is_long = len(lines) > VISIBLE_ROWS
-        self._caption.tell(tr("{count} rows").format(count=len(lines)) if is_long else "")
+        self._caption.show_or_hide(
+            tr("{count} rows").format(count=len(lines)) if is_long else ""
+        )
         self.table.selectionModel().selectionChanged.connect(lambda *_rows: self._show_row())
 
     def _show_row(self) -> None:
@@ -181,7 +183,7 @@ class ExpandingTable(QWidget):
         self.detail.set_visible_lines(min(len(pairs) + 1 + len(text) // 100, VISIBLE_ROWS))
         self.detail.show_text(text)
         caption = tr("Row {number} of {count}, in full:")
-        self._caption.tell(caption.format(number=row + 1, count=len(self._lines)))
+        self._caption.show_or_hide(caption.format(number=row + 1, count=len(self._lines)))
 
 
 def parts_of(
@@ -341,7 +343,7 @@ class DifferencesView(QWidget):
     def show_comparison(self, compared: Comparison | None) -> None:
         clear(self._content)
         changes = compared.found if compared else ()
-        self._about.show_text(comparison_words(compared) if compared and changes else "")
+        self._about.show_text(comparison_message(compared) if compared and changes else "")
         if changes:
             lines = [(change.what, change.now, change.before) for change in changes]
             headings = (tr("Difference"), tr("This payload"), tr("Last payload"))
@@ -350,7 +352,7 @@ class DifferencesView(QWidget):
             self._content.addWidget(view)
 
 
-def comparison_words(compared: Comparison) -> str:
+def comparison_message(compared: Comparison) -> str:
     """Return a message that names the earlier payload used for the comparison.
 
     If there is no such payload, the message says so.

@@ -40,7 +40,9 @@ class _AttemptsPage(Page):
 
     def show_refusals(self, sentences: tuple[str, ...]) -> None:
         for panel, sentence in zip(self._refusals, sentences, strict=False):
-            panel.tell(tr('The cluster reported: "{sentence}"').format(sentence=sentence))
+            panel.show_or_hide(
+                tr('The cluster reported: "{sentence}"').format(sentence=sentence)
+            )
 
 
 class ClusterLessonGuide(FirstLessonGuide):
@@ -57,7 +59,7 @@ class ClusterLessonGuide(FirstLessonGuide):
             tr("The audit log"),
         )
         self._hand_in_label = tr("Take it to the coordinator")
-        self._sign = guide.controller.ceremony.view.act
+        self._sign = guide.controller.ceremony.view.main_button
         self._page_buttons.append(self._sign)
         self._attempts = _AttemptsPage()
         guide.coordinator.place.addWidget(self._attempts)
@@ -127,16 +129,16 @@ class ClusterLessonGuide(FirstLessonGuide):
             case FirstLessonStage.REFUSED_WITHOUT_TOKEN | FirstLessonStage.REFUSED_USED_TOKEN:
                 self._attempts.show_refusals(self.lesson.refusals)
                 controller.place.setCurrentWidget(self._attempts)
-                controller.turn_to(CEREMONY)
+                controller.select_page(CEREMONY)
             case FirstLessonStage.AUDIT_LOG:
                 controller.place.setCurrentWidget(controller.ceremony)
-                controller.turn_to(EVIDENCE)
-                controller.evidence.turn_to(_LOG_TAB)
+                controller.select_page(EVIDENCE)
+                controller.evidence.select_page(_LOG_TAB)
                 controller.evidence.log.filter.setText(_APPROVAL_EVENT)
                 controller.evidence.log.read_embedded()
             case _:
                 super()._show_stage()
                 return
-        self.guide.turn_to(self.guide.coordinator)
+        self.guide.bring_to_front(self.guide.coordinator)
         if self.stage is FirstLessonStage.QUORUM:  # The banner's button had the focus.
             controller.ceremony.view.headline.begin()

@@ -182,7 +182,7 @@ class FirstLessonGuide(QObject):
         if self.stage is FirstLessonStage.APPROVED:
             return
         self._approving.at_tokens().clear_queue()
-        self.guide.turn_to(self.guide.approver)
+        self.guide.bring_to_front(self.guide.approver)
         if self.stage is FirstLessonStage.APPROVE:
             self._page.open_files([self.lesson.token_path])
         elif self.stage is FirstLessonStage.COMBINED:
@@ -241,7 +241,7 @@ class FirstLessonGuide(QObject):
             self._demotion.undo(window)
         self._page.done.next.setEnabled(True)
         self._approving.at_tokens().clear_queue()
-        self.guide.turn_to(self.guide.approver)
+        self.guide.bring_to_front(self.guide.approver)
         self.guide.submit(self.lesson.close, lambda _none: None, self._report)
         self.finished.emit(sample_index)
 

@@ -45,7 +45,7 @@ class WindowArrangement:
         for window in [self._current] if self.takes_turns else self._windows:
             window.show()
 
-    def turn_to(self, window: QWidget) -> None:
+    def bring_to_front(self, window: QWidget) -> None:
         """Show and activate a window, unless the user is working in a dialog."""
         if QApplication.activeModalWidget():
             return

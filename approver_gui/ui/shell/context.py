@@ -15,7 +15,7 @@ class WindowContext(QObject):
     """The folders, clock, settings and worker that a window's pages share."""
 
     settings_changed = Signal()
-    trouble = Signal(object)  # an error that no page handles
+    error_occurred = Signal(object)  # an error that no page handles
     backup_offered = Signal()  # a first step is done, so backups should be set up
     backup_asked = Signal()  # the user wants to back up the records
     backup_test_asked = Signal()
@@ -45,5 +45,5 @@ class WindowContext(QObject):
 
     def _keep(self, error: ApproverError | None = None) -> None:
         if error and self._last_save_succeeded:
-            self.trouble.emit(error)
+            self.error_occurred.emit(error)
         self._last_save_succeeded = error is None

@@ -24,7 +24,7 @@ class SettingsDialog(TaskDialog):
     """The dialog for timeouts, appearance, text size, language and recent files."""
 
     has_badge = False
-    enter_acts = True
+    enter_submits = True
 
     def __init__(
         self, context: WindowContext, parent: QWidget | None, *, has_keys: bool = True
@@ -44,8 +44,8 @@ class SettingsDialog(TaskDialog):
             self.field(tr("Lock an idle key after"), self.idle)
         else:
             self.field(tr("cloudhsm-cli response timeout"), self.patience)
-        looks = {"light": tr("Light"), "dark": tr("Dark")}
-        self.appearance = self.field(tr("Appearance"), _choice(looks, settings.appearance))
+        themes = {"light": tr("Light"), "dark": tr("Dark")}
+        self.appearance = self.field(tr("Appearance"), _choice(themes, settings.appearance))
         self.text_size = self.field(tr("Text size"), ComboBox())
         for percent in TEXT_SIZES:
             self.text_size.addItem(tr("{percent}%").format(percent=percent), percent)
@@ -63,7 +63,7 @@ class SettingsDialog(TaskDialog):
         if has_keys:
             self.form.addRow(Label(), self.forget)
 
-    def act(self) -> None:
+    def submit(self) -> None:
         changed = replace(
             self._context.settings,
             idle_lock_s=self.idle.value(),

@@ -33,9 +33,9 @@ def new(tmp_path):
     return Console(tmp_path / "new")
 
 
-def with_code(console, act, file, code, *options):
+def with_code(console, action, file, code, *options):
     with piped(code) as descriptor:
-        return console.run("backup", act, file, "--recovery-code-fd", descriptor, *options)
+        return console.run("backup", action, file, "--recovery-code-fd", descriptor, *options)
 
 
 def test_code_is_shown_once_and_opens_later_backups_until_it_is_replaced(create, new):
@@ -109,20 +109,20 @@ def test_create_refuses_no_records_the_home_and_a_missing_folder(keyed_console, 
 def test_broken_journal_is_copied_and_restored_with_a_warning(create, keyed_console, new):
     path = keyed_console.places.journal_file
     path.write_bytes(path.read_bytes().replace(b"mine", b"ours"))
-    made = create("--json")
-    file, code = made.json["file"], made.json["recovery_code"]
-    assert (made.code, made.json["holds"]) == (FILE, False)
+    created = create("--json")
+    file, code = created.json["file"], created.json["recovery_code"]
+    assert (created.code, created.json["holds"]) == (FILE, False)
     assert with_code(new, "verify", file, code).code == FILE
     assert "damaged or was changed" in with_code(new, "restore", file, code).out
     assert new.places.journal_file.read_bytes() == path.read_bytes()
 
 
 def test_wrong_code_and_damaged_file_change_nothing(create, keyed_console):
-    made = create("--json").json
-    file, before = Path(made["file"]), everything_below(keyed_console.home)
+    created = create("--json").json
+    file, before = Path(created["file"]), everything_below(keyed_console.home)
     wrong = with_code(keyed_console, "restore", file, OTHER_CODE.reveal(), "--json")
     file.write_bytes(file.read_bytes()[:-1])
-    damaged = with_code(keyed_console, "restore", file, made["recovery_code"], "--json")
+    damaged = with_code(keyed_console, "restore", file, created["recovery_code"], "--json")
     assert [ended.json["exit_code"] for ended in (wrong, damaged)] == [LOCKED, FILE]
     assert everything_below(keyed_console.home) == before
 
@@ -157,15 +157,15 @@ def test_restored_approver_still_refuses_what_she_rejected(
         ).code
         == DONE
     )
-    made, verdicts = (
+    created, verdicts = (
         create("--json").json,
         keyed_console.run("inspect", token_with_sheet, "--json").json["checks"],
     )
     assert new.run("inspect", token_with_sheet, "--json").json["checks"] != verdicts
 
-    restored = with_code(new, "restore", made["file"], made["recovery_code"], "--json")
+    restored = with_code(new, "restore", created["file"], created["recovery_code"], "--json")
 
-    assert made["made_at"] in restored.json["note"]
+    assert created["made_at"] in restored.json["note"]
     assert new.run("inspect", token_with_sheet, "--json").json["checks"] == verdicts
     assert "Forged" in str(verdicts)
 
@@ -183,12 +183,15 @@ def test_restored_approver_still_refuses_what_she_rejected(
     ],
 )
 def test_commands_refuse_to_start_until_the_restore_is_repeated(create, keyed_console, command):
-    made = create("--json").json
+    created = create("--json").json
     keyed_console.places.restore_marker.touch()
     refused = keyed_console.run(*command.split())
     assert (refused.code, "A restore is unfinished" in refused.err) == (FILE, True)
-    for act in ("verify", "restore"):
-        assert with_code(keyed_console, act, made["file"], made["recovery_code"]).code == DONE
+    for action in ("verify", "restore"):
+        assert (
+            with_code(keyed_console, action, created["file"], created["recovery_code"]).code
+            == DONE
+        )
     assert keyed_console.run("journal", "verify").code == DONE
 
 
@@ -208,14 +211,14 @@ def with_key(create, *options, code=None, passphrase=PASSPHRASE):
 
 def test_key_and_records_are_restored_with_one_code(create, keyed_console, new):
     code = with_key(create, "--json").json["recovery_code"]
-    made = with_key(create, "--json", code=code).json
-    assert made["recovery_code"] is None
+    created = with_key(create, "--json", code=code).json
+    assert created["recovery_code"] is None
     assert keyed_console.run("keys", "list", "--json").json["keys"][0]["backed_up_at"]
 
-    assert with_code(new, "restore", made["file"], code).code == DONE
+    assert with_code(new, "restore", created["file"], code).code == DONE
     with piped(code) as code_fd, piped(PASSPHRASE) as passphrase_fd:
         secrets = ("--recovery-code-fd", code_fd, "--passphrase-fd", passphrase_fd)
-        result = new.run("keys", "restore", made["key_file"], "--passphrase-only", *secrets)
+        result = new.run("keys", "restore", created["key_file"], "--passphrase-only", *secrets)
     assert (result.code, "backup restore" in result.err) == (DONE, False)
 
 
@@ -236,18 +239,18 @@ def test_wrong_secret_writes_nothing(create, keyed_console, tmp_path):
 
 def test_smart_card_key_is_refused(create, keyed_console, tmp_path):
     key = SmartCardKey("card", NOW, "card.so", "S1", "Card", "01", a_key().public)
-    SmartCardKeys(keyed_console.places.keys_folder).put_in(key)
+    SmartCardKeys(keyed_console.places.keys_folder).add(key)
     result = create("--with-key", "card")
     assert (result.code == DONE, "from its smart card" in result.err) == (False, True)
     assert not list((tmp_path / "drive").iterdir())
 
 
 def test_verify_and_keys_list_report_a_damaged_key_file(create, keyed_console, new):
-    made = with_key(create, "--json").json
-    arguments = (new, "verify", made["file"], made["recovery_code"])
+    created = with_key(create, "--json").json
+    arguments = (new, "verify", created["file"], created["recovery_code"])
     assert "well formed. Not checked:" in with_code(*arguments).err
     assert not keyed_console.run("keys", "list").err
-    Path(made["key_file"]).write_bytes(b"{")
+    Path(created["key_file"]).write_bytes(b"{")
     assert "mine.key-backup.json is damaged" in with_code(*arguments).err
     assert "no readable backup of key mine" in keyed_console.run("keys", "list").err
     assert (

@@ -8,7 +8,7 @@ from tests.payloads.payments.ach_files import ach_file, batch, entry
 
 
 @pytest.mark.parametrize(
-    ("data", "words"),
+    ("data", "message"),
     [
         (routed_payees(CHASE_ROUTING, "26009593"), "dropped its leading zero"),
         (
@@ -17,7 +17,7 @@ from tests.payloads.payments.ach_files import ach_file, batch, entry
         ),
     ],
 )
-def test_learn_shows_the_notes_of_a_file(console, tmp_path, data, words):
+def test_learn_shows_the_notes_of_a_file(console, tmp_path, data, message):
     (path := tmp_path / "payees.txt").write_bytes(data)
     ended = console.run("profile", "learn", "0x220e", "--yes", path)
-    assert (ended.code, words in " ".join(ended.out.split())) == (0, True)
+    assert (ended.code, message in " ".join(ended.out.split())) == (0, True)

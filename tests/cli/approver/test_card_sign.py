@@ -42,10 +42,10 @@ def test_one_pin_signs_token_and_sheet(console, store, token_with_sheet, tmp_pat
 
 def test_use_card_selects_key_by_smart_card_label(console, store, odd_card):
     add_soft_card("111111", "other card")
-    cards = {card.label: card for card in store.on_cards.look_by(odd_card.module)}
+    cards = {card.label: card for card in store.on_cards.scan_module(odd_card.module)}
     store.on_cards.make(cards["other card"], "its key", Secret("111111"))
     odd_card.be_one_with_several_pins()
-    cards = {card.label: card for card in store.on_cards.look_by(odd_card.module)}
+    cards = {card.label: card for card in store.on_cards.scan_module(odd_card.module)}
     (wanted,) = cards["other card"].keys
     odd_card.slots_of_tried_pins()
 

@@ -120,7 +120,7 @@ def test_export_public_writes_to_stdout_or_new_file(keyed_console, tmp_path):
     assert shown.startswith("-----BEGIN PUBLIC KEY-----\n")
     assert [keyed_console.run(*export, "--out", path).code for _ in range(2)] == [DONE, FILE]
     assert path.read_text() == shown
-    assert "public_key_exported" in keyed_console.acts()
+    assert "public_key_exported" in keyed_console.event_names()
 
 
 def test_import_accepts_openssl_key_and_leaves_file_unchanged(console, pem_file):

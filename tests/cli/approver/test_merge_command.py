@@ -45,7 +45,7 @@ def keys():
     return {"user1": a_key(), "user2": another_key(), "user3": rsa_key.generate()}
 
 
-class Harness:
+class MergeHarness:
     """A harness that runs ``merge`` and ``tally``.
 
     Its folder contains a token, signed files and a roster that only maps user names to key
@@ -98,7 +98,7 @@ class Harness:
 
 @pytest.fixture
 def coordinator(tmp_path):
-    return Harness(tmp_path)
+    return MergeHarness(tmp_path)
 
 
 @pytest.mark.parametrize(
@@ -437,6 +437,6 @@ def test_invalid_roster_exits_with_file_error(coordinator):
 def test_private_key_is_named_with_the_advice_to_replace_it(coordinator, name, encode):
     path = coordinator.path(coordinator.put(name, encode(keys()["user3"])))
     ended = coordinator.tally(coordinator.sign("user1"), path)
-    (words,) = (it["words"] for it in ended.json["findings"] if it["id"] == "M4")
-    assert "tell its owner to replace the key" in words
-    assert "again" not in words
+    (message,) = (it["words"] for it in ended.json["findings"] if it["id"] == "M4")
+    assert "tell its owner to replace the key" in message
+    assert "again" not in message

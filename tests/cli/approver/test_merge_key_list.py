@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from approver_gui.flows.cluster.roster_keeper import policy_facts
+from approver_gui.flows.cluster.roster_file import policy_facts
 from approver_gui.journal import Journal, JournalEvent
 from approver_gui.keys.roster import dump
 from approver_gui.tokens import codec
@@ -58,14 +58,14 @@ def test_key_list_has_the_rule_of_the_latest_policy_that_was_used(console, team,
 
 def test_key_list_has_the_rule_of_a_stored_roster(console, team, tmp_path):
     console.places.rosters_folder.mkdir(parents=True)
-    (console.places.rosters_folder / "cluster.json").write_bytes(dump(team.keeper.load()))
+    (console.places.rosters_folder / "cluster.json").write_bytes(dump(team.roster_store.load()))
     assert tally(console, tmp_path) == TOO_FEW
 
 
 def test_entry_of_an_earlier_version_gets_its_keys_once(console, team, tmp_path):
     journal = Journal(console.places.journal_file, console.clock)
     terms = team.journal.find(JournalEvent.RULES_SEEN)[-1].text("terms_sha256")
-    facts = policy_facts(team.keeper.load().steps[-1])
+    facts = policy_facts(team.roster_store.load().steps[-1])
     journal.record(JournalEvent.RULES_SEEN, **facts, terms_sha256=terms)
 
     for _ in range(2):
@@ -78,7 +78,7 @@ def test_entry_of_an_earlier_version_gets_its_keys_once(console, team, tmp_path)
 def test_key_list_has_the_rule_of_an_approved_change_until_a_reset(
     keyed_console, team, tmp_path
 ):
-    after = team.keeper.load().steps[-1].change.after
+    after = team.roster_store.load().steps[-1].change.after
     before = a_change().before
     people = (
         replace(before.people[0], fingerprint=a_key().public.fingerprint()),

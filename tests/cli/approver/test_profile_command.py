@@ -24,7 +24,7 @@ def test_settings_are_added_journalled_and_unset(console):
     assert (shown(console)["cap"], shown(console)["tokens"][0]["decimals"]) == ("15000.00", 6)
     console.run("profile", "set", "0x220e", "--unset", "limit")
     assert (shown(console)["cap"], shown(console)["purpose"]) == (None, "any")
-    assert console.acts().count("profile_changed") == 3
+    assert console.event_names().count("profile_changed") == 3
     assert "Key 0x220e" in console.run("profile", "list").out
 
 

@@ -260,7 +260,7 @@ def test_list_proves_nothing_if_it_came_with_the_files(keyed_console, archives, 
 def test_single_hash_signs_nothing_and_is_no_mismatch(keyed_console, archives, out):
     result = sign(keyed_console, archives, out, "--checksum", WRONG_CHECKSUM, typed=())
     assert result.code == REFUSED
-    assert "checksum_mismatched" not in keyed_console.acts()
+    assert "checksum_mismatched" not in keyed_console.event_names()
 
 
 def test_token_without_a_sheet_is_left_out_if_there_is_a_list(

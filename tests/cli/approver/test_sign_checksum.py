@@ -68,7 +68,7 @@ def test_nothing_is_signed_without_a_result(sign, keyed_console, value):
     result = sign("--checksum", value, "--acknowledge", "seems fine")
     assert result.code == REFUSED
     assert "Cannot compare" in result.err
-    assert JournalEvent.CHECKSUM_MISMATCHED not in keyed_console.acts()
+    assert JournalEvent.CHECKSUM_MISMATCHED not in keyed_console.event_names()
 
 
 def test_terminal_shows_a_digest_itself_and_not_its_hash(console, tmp_path):

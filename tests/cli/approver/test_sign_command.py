@@ -100,7 +100,7 @@ def test_signature_out_is_refused_before_signing(
 
 
 @pytest.mark.parametrize(
-    ("file", "options", "words"),
+    ("file", "options", "message"),
     [
         ("good", (), "Allow one change to the HSM users?"),
         (
@@ -115,15 +115,15 @@ def test_signature_out_is_refused_before_signing(
         ("login", ("--acknowledge", "I am logging in myself"), "out.json"),
     ],
 )
-def test_sign_prompts_only_for_passphrase(sign, keyed_console, file, options, words):
+def test_sign_prompts_only_for_passphrase(sign, keyed_console, file, options, message):
     ended = sign(*options, file=file)
     assert ended.code == DONE, ended.err
     assert keyed_console.asked == ["Passphrase for key mine: "]
-    assert words in ended.out
+    assert message in ended.out
 
 
 @pytest.mark.parametrize(
-    ("code", "file", "options", "words"),
+    ("code", "file", "options", "message"),
     [
         (REFUSED, "sample", (), "--acknowledge TEXT"),
         (REFUSED, "sample", ("--acknowledge", "   "), "T6  doubt"),
@@ -142,11 +142,11 @@ def test_sign_prompts_only_for_passphrase(sign, keyed_console, file, options, wo
     ],
 )
 def test_sign_fails_before_prompting_if_token_or_options_are_invalid(
-    sign, keyed_console, out, code, file, options, words
+    sign, keyed_console, out, code, file, options, message
 ):
     ended = sign(*options, file=file)
     assert (ended.code, keyed_console.asked) == (code, [])
-    assert words in ended.out
+    assert message in ended.out
     assert not out.exists()
     assert command_table.ROLES.split("|") == list(ROLES)
 
@@ -168,7 +168,7 @@ def test_sign_refuses_existing_output_before_prompting(sign, keyed_console, tmp_
     path.write_bytes(FILES["good"])
     assert (sign(out=path).code, keyed_console.asked) == (FILE, [])
     assert path.read_bytes() == FILES["good"]
-    assert "token_signed" not in keyed_console.acts()
+    assert "token_signed" not in keyed_console.event_names()
 
 
 @pytest.mark.parametrize(
@@ -280,7 +280,7 @@ def test_existing_passphrase_with_a_control_character_is_pointed_out_and_still_s
     sign, keyed_console
 ):
     phrase, folder = f"\t{PASSPHRASE}", KeyFolder(keyed_console.places.keys_folder)
-    folder.put_in(legacy_key_file(phrase, UnlockFactors.PASSPHRASE_ONLY))
+    folder.add(legacy_key_file(phrase, UnlockFactors.PASSPHRASE_ONLY))
 
     ended = sign("--key", "user1", typed=(phrase,))
 

@@ -14,7 +14,7 @@ from approver_gui.errors import JournalError
 from approver_gui.journal import JournalEvent
 from tests.cli.codes import DONE, FILE, REFUSED, USAGE
 from tests.flows.approving.operation import a_sheet, key_token, write_token
-from tests.flows.harness import Harness
+from tests.flows.harness import ApproverHarness
 from tests.keys.stand_ins import PASSPHRASE, secret
 
 
@@ -57,7 +57,7 @@ def test_expect_option_warns_if_given_the_digest_of_the_token_instead_of_the_she
 
 @pytest.mark.parametrize("entries", [1, 400])
 def test_nothing_is_signed_if_an_early_journal_line_changed(tmp_path, entries):
-    approver = Harness(tmp_path)
+    approver = ApproverHarness(tmp_path)
     for _ in range(entries):
         approver.journal.record(JournalEvent.TOKEN_OPENED, file="x" * 600)
     opened = approver.open()

@@ -32,7 +32,7 @@ class AuthorityConsole(Console):
     def entries(self):
         return examine(self.places.journal_file).entries[1:]
 
-    def acts(self):
+    def event_names(self):
         return [entry.event for entry in self.entries()]
 
     def certificate(self, name):
@@ -115,12 +115,12 @@ def test_invalid_csr_is_refused_before_passphrase_prompt(
     ca_console, csr, tmp_path, content, code, message
 ):
     csr.write_bytes(content())
-    before = ca_console.acts()
+    before = ca_console.event_names()
     ended = ca_console.run("sign-csr", csr, *OURS, "--out", tmp_path / "signed.crt")
     assert (ended.code, ca_console.asked) == (code, [])
     assert message in ended.out + ended.err
     assert not (tmp_path / "signed.crt").exists()
-    assert ca_console.acts() == before
+    assert ca_console.event_names() == before
 
 
 def test_sign_csr_refuses_existing_output_files_except_an_identical_issuer_file(
@@ -154,7 +154,7 @@ def test_new_ca_is_protected_by_keyring_and_passphrase(console):
     assert "C=DE, O=Example, CN=Our CA" in ended.out
     assert "RSA-2048, desktop keyring and passphrase" in ended.out
     assert "Back up this CA" in ended.err
-    assert console.acts() == ["authority_making_begun", "authority_made"]
+    assert console.event_names() == ["authority_making_begun", "authority_made"]
     assert len(console.keyring.secrets) == 1
     console.keyring.is_broken = True
     gone = console.run("authority", "delete", "ours", "--confirm", "ours")
@@ -172,7 +172,7 @@ def test_ca_creation_fails_before_prompting_if_country_is_invalid_or_keyring_mis
 def test_lost_certificate_of_an_imported_ca_can_be_restored(console, pair):
     ended = import_pair(console, pair, typed=TWICE)
     assert ended.code == DONE, ended.err
-    assert console.acts() == ["authority_import_begun", "authority_imported"]
+    assert console.event_names() == ["authority_import_begun", "authority_imported"]
     assert "original files are unchanged" in ended.err
     (console.places.authorities_folder / "theirs.crt").unlink()
     assert console.run("authority", "complete", "theirs", "--certificate", pair[1]).code == DONE
@@ -247,10 +247,10 @@ def test_backup_is_restored_elsewhere_with_recovery_code_and_passphrase(ca_conso
 
 
 def test_ca_is_deleted_only_after_its_name_is_typed(ca_console):
-    kept = ca_console.run("authority", "delete", "ours", typed=["yes"])
+    declined = ca_console.run("authority", "delete", "ours", typed=["yes"])
     gone = ca_console.run("authority", "delete", "ours", typed=["ours"])
-    assert (kept.code, gone.code) == (REFUSED, DONE)
-    assert "CA to be deleted permanently: ours" in kept.out
+    assert (declined.code, gone.code) == (REFUSED, DONE)
+    assert "CA to be deleted permanently: ours" in declined.out
     assert ca_console.run("authority", "list", "--json").json["authorities"] == []
 
 

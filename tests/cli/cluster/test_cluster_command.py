@@ -141,7 +141,7 @@ def export_certificates(console, bare, folder):
 def initialise(console, bare, folder, *more, **named):
     """Sign the CSR and initialise the cluster. Return the result and both paths."""
     with Cluster.open(bare) as cluster:
-        ownership = cluster.deed()
+        ownership = cluster.read_ownership()
     assert ownership
     files = folder / "signed 'by us'.crt", folder / "our ca.crt"
     files[0].write_bytes(signed(ownership.csr, **named))

@@ -78,7 +78,7 @@ def test_check_passes_all_steps_with_read_only_requests():
     steps = check(hsm, reported.append)
     assert tuple(reported) == steps
     assert verdicts(steps) == GOOD
-    assert [step.words for step in steps[1:5]] == [
+    assert [step.message for step in steps[1:5]] == [
         "hsm-info: 2 HSMs (Marvell LS2, 2 [FIPS mode])",
         "user-list: 2 users, 1 with a quorum key",
         "quorum-values: user 1, quorum 2",
@@ -132,14 +132,14 @@ def test_cluster_responses_are_escaped_and_truncated():
     torn = User("a", "admin", None, False, (), "inconsistent")
     answers = {DescribeHsms: kinds, ListUsers: (torn,), ListQuorumValues: ()}
     hsm = ScriptedHsm(answers)
-    lines = [step.words for step in check(hsm, lambda _: None)]
+    lines = [step.message for step in check(hsm, lambda _: None)]
     assert lines[1].startswith("hsm-info: 20 HSMs (v\\u{7} m0, f, ")
     assert lines[1].endswith(" and 12 more)")
     assert lines[2] == "user-list: 1 user, 0 with a quorum key, 1 inconsistent across HSMs"
     assert lines[3] == "quorum-values: none"
     assert lines[4].startswith("timeouts: 600 s, timed by this computer")
     refused = check(ScriptedHsm({DescribeHsms: LOGIN}), lambda _: None)[1]
-    assert refused.words == "hsm-info: requires a login: Login \\u{1b}[1mis required"
+    assert refused.message == "hsm-info: requires a login: Login \\u{1b}[1mis required"
 
 
 @pytest.fixture

@@ -343,7 +343,7 @@ def test_signal_stops_the_steps_but_cleans_up_and_saves_the_result(site):
             signal.raise_signal(signal.SIGTERM)
 
     site.before = interrupt
-    with stops.heard():
+    with stops.installed():
         assert stops.code(site.probe(stops=stops)) == 128 + signal.SIGTERM
     assert site.result["interrupted"]
     assert not having("other", site.result)

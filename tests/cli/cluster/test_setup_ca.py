@@ -52,7 +52,7 @@ def test_changed_common_name_warns_a_person_and_stops_the_command(tmp_path):
     run.runner.close()
     run.site.edit_plan(("Rehearsal issuing CA", "New"), (SUBNETS, f'id = "{CLUSTER}"\n'))
     assert "Correct authority.common_name" in run.site.run().err
-    assert "initialisation_begun" not in run.site.acts()
+    assert "initialisation_begun" not in run.site.event_names()
 
 
 def test_command_names_the_issuing_certificate_to_configure_cli(tmp_path):
@@ -108,8 +108,8 @@ def test_script_refuses_an_unplanned_rehearsal_ca_until_it_is_replaced(real, nam
     rehearse(real)
     real.edit_plan(("Rehearsal issuing CA", "Real CA"))
     assert 'set authority.name to "issuing-2"' in run_script(real).err
-    assert real.acts().count("csr_signed") == 1
-    manager = authority_manager(real.context().ports)
+    assert real.event_names().count("csr_signed") == 1
+    manager = authority_manager(real.context().dependencies)
     if name == "issuing":
         manager.delete(name, name)
     real.edit_plan(('"issuing"', f'"{name}"'))
@@ -124,7 +124,7 @@ def test_script_refuses_an_unplanned_rehearsal_ca_until_it_is_replaced(real, nam
 @pytest.mark.parametrize("is_own", [False, True])
 def test_script_warns_once_unless_the_rehearsal_only_used_the_ca(real, is_own):
     if is_own:
-        manager = authority_manager(real.context().ports)
+        manager = authority_manager(real.context().dependencies)
         manager.make("issuing", secret(), Protection.PASSPHRASE_ONLY, Subject("Own"), bits=2048)
     rehearse(real)
     assert run_script(real).err.count(REHEARSED) == (0 if is_own else 1)
@@ -136,7 +136,7 @@ def test_rehearsal_ca_that_has_already_signed_does_not_initialise_unasked(real):
     real.edit_plan(("Rehearsal issuing CA", "Real CA"))
     run_script(real)
     flow = open_setup(
-        parse_plan(real.plan.read_bytes(), real.plan).target, real.context().ports
+        parse_plan(real.plan.read_bytes(), real.plan).target, real.context().dependencies
     )
     flow.sign_csr(secret())
     for ended in (run_script(real), real.run_bare(typed=lambda _prompt: "n")):
@@ -151,7 +151,7 @@ def test_rehearsal_ca_that_has_already_signed_does_not_initialise_unasked(real):
 def test_terminal_asks_before_a_rehearsal_ca_signs(real):
     rehearse(real)
     assert "A new CA is needed" in real.run_bare(typed=lambda _prompt: "").err
-    assert real.acts().count("csr_signed") == 1
+    assert real.event_names().count("csr_signed") == 1
     answers = iter(("y", PASSPHRASE))
     real.run_bare(typed=lambda _prompt: next(answers))
     assert is_initialised(real)
@@ -159,7 +159,7 @@ def test_terminal_asks_before_a_rehearsal_ca_signs(real):
 
 def test_sign_csr_asks_a_person_and_warns_a_script_about_a_rehearsal_ca(real):
     rehearsal = rehearse(real)
-    manager = authority_manager(real.context().ports)
+    manager = authority_manager(real.context().dependencies)
     assert not manager.rehearsal_warnings(rehearsal.ownership().csr)
     (file := real.folder / "real.csr").write_bytes(hsm_certificates().csr)
     key = inspect_csr(file.read_bytes()).key_fingerprint.hex()

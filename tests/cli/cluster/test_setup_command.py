@@ -103,11 +103,11 @@ def test_single_run_takes_new_cluster_to_first_signature(completed_run):
     with Cluster.open(site.state) as cluster:
         (key,) = (key for key in cluster.status().keys if key.use_quorum)
     assert (key.label, key.use_quorum, key.shared_with) == ("release-key", 2, USERS[1:])
-    assert "execution_done" in site.acts()
-    kept = b"".join(data for data in everything_below(site.folder).values() if data)
+    assert "execution_done" in site.event_names()
+    stored = b"".join(data for data in everything_below(site.folder).values() if data)
     for secret in (PASSWORD, PASSPHRASE):
         assert secret not in ended.out + ended.err
-        assert secret.encode() not in kept
+        assert secret.encode() not in stored
 
 
 def test_second_run_changes_nothing_and_reports_nothing_to_do(completed_run):
@@ -168,7 +168,7 @@ def test_setup_pauses_for_registrations_and_accepts_signed_files_with_any_name(s
     prompts = [line for line in ended.err.splitlines() if "Compare before signing" in line]
     assert prompts == [f"  Compare before signing: {phrase}" for phrase in text]
     assert len(text) == len(USERS)
-    assert site.acts().count("initialisation_begun") == 1
+    assert site.event_names().count("initialisation_begun") == 1
 
 
 def test_setup_collects_admin_approvals_to_raise_the_user_quorum_value(tmp_path):
@@ -214,7 +214,7 @@ def test_setup_shows_the_words_and_token_start_that_approvers_see(tmp_path):
 
 
 def test_manual_setup_shows_the_aws_command_and_resumes_once_given_the_certificate(site):
-    certificates_folder = write_certificates(site.folder / "papers", site.papers(), NAME)
+    certificates_folder = write_certificates(site.folder / "papers", site.certificates(), NAME)
     by_hand = f'plane = "by-hand"\nid = "{NAME}"\npapers = "papers"\nregion = "eu-central-1"\n'
     site.edit_plan(
         ('plane = "embedded"\n', by_hand), ("embedded:bare.cluster", "local:tool=/nowhere/cli")
@@ -231,7 +231,7 @@ def test_manual_setup_shows_the_aws_command_and_resumes_once_given_the_certifica
     after = site.run()
     assert after.code == TOO_FEW, after.out + after.err
     assert "wait   Connect cloudhsm-cli" in after.out
-    assert site.acts().count("initialisation_begun") == 1
+    assert site.event_names().count("initialisation_begun") == 1
 
 
 def test_setup_stops_before_initialisation_if_a_root_fingerprint_is_wrong_or_missing(site):
@@ -246,7 +246,7 @@ def test_setup_stops_before_initialisation_if_a_root_fingerprint_is_wrong_or_mis
     )
     ended = site.run()
     assert ended.code == REFUSED, ended.out
-    assert "initialisation_begun" not in site.acts()
+    assert "initialisation_begun" not in site.event_names()
 
 
 def test_step_with_unknown_outcome_is_checked_and_not_repeated(site):
@@ -273,7 +273,7 @@ def test_unrecognised_error_after_a_change_exits_with_outcome_unknown(tmp_path):
     site = site_with_faults(tmp_path, Fault(FaultKind.ERROR_AFTER, command="cluster activate"))
     ended = site.run("--wait", 0)
     assert (ended.code, "Internal error on one HSM" in ended.err) == (UNKNOWN, True)
-    assert site.acts()[-1].endswith("unknown")
+    assert site.event_names()[-1].endswith("unknown")
     with Cluster.open(site.state) as cluster:
         assert cluster.status().is_activated
 
@@ -335,7 +335,7 @@ def test_token_file_is_named_after_user_and_removed_when_wait_ends(site):
     assert {name.rpartition("-")[0] for name in seen} == {"registration-user1", "token"}
     assert names(site) == ["token-0ab1a804.json"]
     assert "Removed; its token is no longer valid" in ended.err
-    assert site.acts()[-2:] == ["registration_cancelled", "dead_file_removed"]
+    assert site.event_names()[-2:] == ["registration_cancelled", "dead_file_removed"]
 
     def interrupted(_seconds: float) -> None:
         for token in site.registrations.glob("registration-*"):
@@ -346,7 +346,7 @@ def test_token_file_is_named_after_user_and_removed_when_wait_ends(site):
     with pytest.raises(KeyboardInterrupt):
         site.run()
     assert len(names(site)) == 2
-    assert site.acts().count("registration_cancelled") == 2
+    assert site.event_names().count("registration_cancelled") == 2
 
 
 def test_certificate_in_place_of_a_public_key_is_named_once(site):
@@ -375,7 +375,7 @@ def test_no_token_is_requested_if_the_signing_key_cannot_be_unlocked(tmp_path):
     store.change_passphrase("user3", Secret(PASSPHRASE), Secret(OTHER_PASSPHRASE))
     assert site.run().code == LOCKED
     store.change_passphrase("user3", Secret(OTHER_PASSPHRASE), Secret(PASSPHRASE))
-    assert "registration_asked" not in site.acts()
+    assert "registration_asked" not in site.event_names()
     assert not site.registrations.exists()
 
     site.faults[RegisterQuorumKey] = fail_before(refusal("InvalidQuorumSignature"))
@@ -384,14 +384,14 @@ def test_no_token_is_requested_if_the_signing_key_cannot_be_unlocked(tmp_path):
     assert names(site) == []  # no token, signed file or public key
     assert ended.err.count("Removed; its token is no longer valid") == 3
     site.faults[RegisterQuorumKey] = fail_before(unknown_outcome())
-    removed = site.acts().count("dead_file_removed")
+    removed = site.event_names().count("dead_file_removed")
     assert site.run().code == UNKNOWN  # files are kept if the outcome is unknown
-    assert (len(names(site)), site.acts().count("dead_file_removed")) == (3, removed)
+    assert (len(names(site)), site.event_names().count("dead_file_removed")) == (3, removed)
 
 
 def test_pending_token_is_removed_on_sigterm(site):
     site.pauses = lambda _seconds: os.kill(os.getpid(), signal.SIGTERM)
-    with site.stops.heard(), pytest.raises(StoppedError):
+    with site.stops.installed(), pytest.raises(StoppedError):
         site.run()
     assert names(site) == []
     assert site.stops.code(ExitCode.INTERRUPTED) == ExitCode.TERMINATED
@@ -429,7 +429,7 @@ class FakeControlPlane:
 @pytest.fixture
 def aws_site(tmp_path):
     site = Site(tmp_path)
-    cluster_certificates = site.papers()
+    cluster_certificates = site.certificates()
     (tmp_path / "aws.crt").write_bytes(cluster_certificates.aws_root)
     (tmp_path / "maker.crt").write_bytes(cluster_certificates.manufacturer_root)
     site.plane = FakeControlPlane(
@@ -499,7 +499,7 @@ def test_setup_resumes_after_company_ca_signs_csr(site):
     (site.folder / "signed.crt").write_bytes(signed)
     last = site.run()
     assert last.code == DONE, last.out + last.err
-    assert "execution_done" in site.acts()
+    assert "execution_done" in site.event_names()
     assert site.ownership().anchor == issuing + policy + root
 
 
@@ -613,7 +613,7 @@ def test_prompts_ask_one_person_at_a_time_and_repeat_a_wrong_password(site):
     def typed(question: str) -> str:
         if "assphrase" in question:
             return PASSPHRASE
-        asked.append((question, site.acts().count("registration_done")))
+        asked.append((question, site.event_names().count("registration_done")))
         return PASSWORD if len(asked) > 1 else "a wrong password"
 
     ended = site.run_bare(typed=typed)

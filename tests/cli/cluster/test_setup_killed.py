@@ -40,8 +40,8 @@ ANSWERS = (
 FILES = ("issuing.key.json", "issuing.crt", "customerCA.crt", "issuing.attempts.json")
 """Files written while the issuing CA is created and used (one journal event)."""
 KILL_POINTS = {
-    "after begun": [{"act": event} for event in BEGUN],
-    "before answers": [{"act": event, "is_written": False} for event in ANSWERS],
+    "after begun": [{"event": event} for event in BEGUN],
+    "before answers": [{"event": event, "is_written": False} for event in ANSWERS],
     "with files": [{"file": name} for name in FILES],
 }
 ONCE = {
@@ -59,7 +59,7 @@ class KillPoint:
     """The point at which a run is killed: a journal event or the creation of a file."""
 
     folder: Path
-    act: str = ""
+    event: str = ""
     is_written: bool = True
     file: str = ""
 
@@ -80,7 +80,7 @@ def prepare(folder):
 
 def set_up(point):
     """Run ``cluster setup``, which must complete the whole plan unless it is killed."""
-    write, last = os.write, f'{{"act":"{point.act}"'.encode()
+    write, last = os.write, f'{{"act":"{point.event}"'.encode()
 
     def dying_write(descriptor, data):
         is_last = bytes(data[: len(last)]) == last

@@ -32,15 +32,15 @@ pytestmark = pytest.mark.linux_only("coordinators need Linux")
 
 def move_to_another_computer(site):
     """Switch to a computer that has only the roster and the approvers' keys."""
-    roster, earlier = setup_flow_of(site).services.keeper.load(), site.places
+    roster, earlier = setup_flow_of(site).services.roster_file.load(), site.places
     site.places = AppFolders.under(site.folder / "second")
     shutil.copytree(earlier.keys_folder, site.places.keys_folder)
-    setup_flow_of(site).services.keeper.save(roster, [it.user_id for it in roster.members])
+    setup_flow_of(site).services.roster_file.save(roster, [it.user_id for it in roster.members])
 
 
 def list_keys_later(site):
     site.clock = lambda: now() + timedelta(seconds=5)
-    setup_flow_of(site).at_tool.find_key(
+    setup_flow_of(site).commands.find_key(
         Login("user1", Role.CRYPTO_USER, Secret(PASSWORD)), "any"
     )
 
@@ -123,7 +123,7 @@ def test_a_plan_warns_of_a_user_who_was_removed_in_the_window(tmp_path):
     add_plan_line(site, 'leaving = ["user3"]')
     assert site.run().code == ExitCode.DONE
     site.plan.write_text(text)
-    setup_flow_of(site).save_wishes(
+    setup_flow_of(site).save_config(
         plan.cluster_config
     )  # the window leaves the saved choices unchanged
     assert (
@@ -161,7 +161,7 @@ def test_a_plan_reports_replaced_hsms_and_continues_once_they_are_confirmed(tmp_
 
 
 def session_of(site, name):
-    flow = setup_flow_of(site).at_tool.ceremonies()
+    flow = setup_flow_of(site).commands.ceremonies()
     flow.session.open_session()
     flow.session.log_in(name, Role.CRYPTO_USER, Secret(PASSWORD))
     return flow

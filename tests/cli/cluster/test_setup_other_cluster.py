@@ -78,13 +78,13 @@ def test_set_up_continues_once_the_other_cluster_is_confirmed(tmp_path, earlier_
     assert "was expected" in ended.out + ended.err
     ended = site.run("--wait", 0)
     assert "--other-cluster" in ended.out + ended.err
-    assert site.book.faces() == (earlier,)
+    assert site.book.all() == (earlier,)
     assert not site.changes
 
     for options in ["--other-cluster"], ["--other-cluster"], []:
         ended = site.run("--wait", 0, *options)
         assert "Signed files from user1" in ended.out + ended.err
-    live, test = site.book.faces()
+    live, test = site.book.all()
     assert live.cluster_id == LIVE
     assert test == replace(earlier, connections=())
 
@@ -93,12 +93,12 @@ def test_set_up_continues_once_the_other_cluster_is_confirmed(tmp_path, earlier_
 def test_set_up_changes_nothing_while_the_host_reaches_the_test_cluster(tmp_path, serials):
     site = TwoClusters(tmp_path)
     site.reach(TEST, serials)
-    known = site.book.faces()
+    known = site.book.all()
     for options in [], ["--other-cluster"], ["--new-hsms"]:
         ended = site.run("--wait", 0, *options)
         assert "configure-cli -a" in ended.out + ended.err
     assert not site.changes
-    assert site.book.faces() == known
+    assert site.book.all() == known
 
 
 def test_new_connection_to_the_test_cluster_changes_nothing(tmp_path):
@@ -106,7 +106,7 @@ def test_new_connection_to_the_test_cluster_changes_nothing(tmp_path):
     known = site.book.update(TEST, lambda it: replace(it, connections=()))
     ended = site.run("--wait", 0)
     assert not site.changes
-    assert site.book.faces() == (known,)
+    assert site.book.all() == (known,)
     assert "configure-cli -a" in ended.out
     assert "security group" not in ended.err
 
@@ -115,7 +115,7 @@ def test_new_connection_to_the_test_cluster_changes_nothing(tmp_path):
     assert site.changes
 
 
-def test_needless_option_is_explained_for_a_cluster_first_met_without_its_id(tmp_path):
+def test_needless_option_is_explained_for_a_cluster_first_identified_without_its_id(tmp_path):
     site = TwoClusters(tmp_path)
     site.book.update(TEST, lambda it: replace(it, cluster_id=""))
     site.plan.write_text(PLAN.format(id=TEST, user="user2"))
@@ -143,12 +143,12 @@ def test_set_up_continues_after_a_typo_in_the_id_is_corrected(
     tmp_path, first_id, is_new_connection
 ):
     site = TwoClusters(tmp_path, first_id)
-    (known,) = site.book.faces()
+    (known,) = site.book.all()
     if is_new_connection:
         site.book.update(known.id, lambda it: replace(it, connections=()))
     site.plan.write_text(PLAN.format(id=TEST, user="user2"))
     assert "Signed files from user1" in site.run("--wait", 0).out
-    assert [(it.id, it.cluster_id) for it in site.book.faces()] == [(known.id, TEST)]
+    assert [(it.id, it.cluster_id) for it in site.book.all()] == [(known.id, TEST)]
 
 
 @pytest.mark.long
@@ -165,26 +165,26 @@ def test_changed_id_that_is_no_correction_changes_nothing(
     tmp_path, first_id, next_id, plane, serials
 ):
     site = TwoClusters(tmp_path, first_id)
-    known = site.book.faces()
+    known = site.book.all()
     site.reach(TEST, serials)
     plan = PLAN.format(id=next_id, user="user3")
     if plane == "by-hand":
         plan = plan.replace('"aws"', '"by-hand"\npapers = "papers"')
     site.plan.write_text(plan)
     site.run("--wait", 0)
-    assert "other_cluster_answered" in site.acts()
+    assert "other_cluster_answered" in site.event_names()
     assert not site.changes
-    assert site.book.faces() == known
+    assert site.book.all() == known
 
 
 @pytest.mark.long
 def test_similar_id_is_no_correction_if_the_user_means_another_cluster(tmp_path):
     site = TwoClusters(tmp_path, MISTYPED)
-    known = site.book.faces()
+    known = site.book.all()
     site.plan.write_text(PLAN.format(id=TEST, user="user3"))
     site.run("--wait", 0, "--other-cluster")
     assert not site.changes
-    assert site.book.faces() == known
+    assert site.book.all() == known
 
 
 @pytest.mark.long

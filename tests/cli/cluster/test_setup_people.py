@@ -35,9 +35,9 @@ def test_a_plan_replaces_a_person_under_an_admin_quorum_and_a_policy(tmp_path):
     add_plan_line(site, 'leaving = ["user3"]\nacting_admin = "admin2"')
     plan = open_plan(site.plan)
     assert b'leaving = ["user3"]' in write_plan(plan, site.plan)
-    before = site.acts()
+    before = site.event_names()
     assert "later  Delete the user user3" in site.run("--dry-run").out
-    assert site.acts() == before
+    assert site.event_names() == before
     ended = site.run("--json")
     assert ended.code == ExitCode.DONE, ended.err
     steps = [row["step"] for row in json.loads(ended.out)["people"] if row["state"] == "done"]
@@ -66,14 +66,14 @@ def test_a_change_waits_for_a_signature_and_continues(tmp_path):
 def test_an_omitted_name_an_owner_and_a_mistyped_leaver_change_nothing(tmp_path):
     site = finished_site(tmp_path)
     text, before = site.plan.read_text(), recorded_changes(site)
-    for edit, words in (
+    for edit, message in (
         (('["user2", "user3"]', '["user2"]'), "still shared with user3, whom the plan omits"),
         (("version = 1\n", 'version = 1\nleaving = ["user1"]\n'), "cannot be deleted"),
         (("version = 1\n", 'version = 1\nleaving = ["usr3"]\n'), "has no user usr3"),
     ):
         site.plan.write_text(text.replace(*edit))
         ended = site.run()
-        assert (ended.code, words in ended.out + ended.err) == (ExitCode.REFUSED, True)
+        assert (ended.code, message in ended.out + ended.err) == (ExitCode.REFUSED, True)
     assert recorded_changes(site) == before
 
 
@@ -94,11 +94,13 @@ def test_a_lost_key_is_named_by_its_words_and_replaced_once(tmp_path):
 @pytest.mark.parametrize("is_removed", [True, False])
 def test_a_lost_key_is_replaced_although_the_roster_was_edited_first(tmp_path, is_removed):
     site = site_with_lost_key(tmp_path)
-    flow = open_setup(open_plan(site.plan).target, site.context().ports)
+    flow = open_setup(open_plan(site.plan).target, site.context().dependencies)
     key = None if is_removed else site.store(site.places.keys_folder).key_info("fresh").public
-    ident, count = "crypto-user/user2", len(recorded_changes(site))
+    user_id, count = "crypto-user/user2", len(recorded_changes(site))
     flow.read_facts()
-    flow.services.keeper.save(flow.services.keeper.load().with_key(ident, key), {ident})
+    flow.services.roster_file.save(
+        flow.services.roster_file.load().with_key(user_id, key), {user_id}
+    )
     ended = site.run()
     assert ended.code == ExitCode.DONE, ended.err
     assert recorded_changes(site)[count:] == ["registration_begun", "rules_changed"]
@@ -147,7 +149,7 @@ def test_a_newcomer_cannot_register_the_leavers_key(tmp_path, newcomer):
 def test_a_plan_names_mfa_first_and_finishes_with_the_signed_challenge(tmp_path):
     site = finished_site(tmp_path, more="[rules]\nrequires_sheet = true\n")
     plan = open_plan(site.plan)
-    session = open_setup(plan.target, site.context().ports).at_tool.ceremonies().session
+    session = open_setup(plan.target, site.context().dependencies).commands.ceremonies().session
     session.open_session()
     session.log_in("admin", Role.ADMIN, Secret(PASSWORD))
     site.give_keys("admin")
@@ -171,18 +173,18 @@ def test_a_policy_change_without_approvals_is_kept_for_the_next_run(tmp_path):
     site.edit_plan(*((f'key = "{name}"\n', "") for name in USERS[1:]))
     site.edit_plan(('["user2", "user3"]', '["user2"]'))
     add_plan_line(site, 'leaving = ["user3"]')
-    kept = []
+    stored = []
     for _ in range(2):
         ended = site.run("--wait", "0")
         assert ended.code == ExitCode.TOO_FEW, ended.err
-        kept += (line for line in ended.err.splitlines() if line.startswith("Kept"))
-    assert kept == [kept[0]] * 2
+        stored += (line for line in ended.err.splitlines() if line.startswith("Kept"))
+    assert stored == [stored[0]] * 2
 
 
 @pytest.mark.long
 def test_a_plan_records_who_stays_but_a_dry_run_does_not(tmp_path):
     site = finished_site(tmp_path)
-    flow = open_setup(open_plan(site.plan).target, site.context().ports)
+    flow = open_setup(open_plan(site.plan).target, site.context().dependencies)
     member = next(it for it in flow.read_facts().roster.members if it.username == "user3")
     account = f"left admin/admin2 {member.key.fingerprint().hex()} {member.user_id}"
     flow.services.journal.record(JournalEvent.PEOPLE_CHANGE_STARTED, accounts=(account,))

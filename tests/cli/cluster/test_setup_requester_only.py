@@ -28,8 +28,8 @@ def test_plan_creates_the_rule_and_the_owner_does_not_approve_the_test_signature
 
     assert result.code == DONE, result.err
     recognition = ClusterRecognition(site.places, now)
-    recognition.turn_to()
-    assert recognition.keeper.load().policy == Policy(excludes_requester=True)
+    recognition.select()
+    assert recognition.roster_file.load().policy == Policy(excludes_requester=True)
     entries = examine(site.places.journal_file).entries
     (execution,) = (entry for entry in entries if entry.event == "execution_begun")
     assert execution.texts("approvers") == ("user2", "user3")

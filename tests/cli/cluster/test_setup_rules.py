@@ -32,23 +32,26 @@ def test_plan_creates_policy_once_and_later_ceremonies_include_sheets(site):
     site.write_plan(more=RULES)
     site.edit_plan((DECLINED, "admins = 2\n"))
     assert site.run().code == 0
-    assert (site.acts().count("rules_changed"), site.acts().count("execution_done")) == (1, 2)
+    assert (
+        site.event_names().count("rules_changed"),
+        site.event_names().count("execution_done"),
+    ) == (1, 2)
 
 
 @pytest.mark.long
 def test_plan_creates_no_policy_by_default_and_never_replaces_one(site):
     site.write_plan()
     assert json.loads(site.run("--json").out)["requires_sheet"] is False
-    assert "rules_changed" not in site.acts()
+    assert "rules_changed" not in site.event_names()
     recognition = ClusterRecognition(site.places, now)
-    recognition.turn_to()
-    rules = PolicyEditor(recognition.keeper, recognition.journal, now)
+    recognition.select()
+    rules = PolicyEditor(recognition.roster_file, recognition.journal, now)
     rules.put_into_force(rules.draft(WantedPolicy(Policy(needed=2))), decide((), "", None))
     site.write_plan(more=RULES)
     result = site.run()
     assert result.code == 3
     assert "already has an approval policy" in result.err
-    assert recognition.keeper.load().policy == Policy(needed=2)
+    assert recognition.roster_file.load().policy == Policy(needed=2)
 
 
 @pytest.mark.parametrize(

@@ -113,7 +113,7 @@ def test_unreadable_file_is_reported_in_text_and_json(verify, folder, tmp_path):
 
 def test_verify_also_checks_issuing_and_cluster_certificates(verify, tmp_path, folder):
     approver = AuthorityHarness(tmp_path)
-    (folder / ISSUER_FILE_NAME).write_bytes(approver.made().certificate)
+    (folder / ISSUER_FILE_NAME).write_bytes(approver.create_ca().certificate)
     signed = approver.authorities.sign_csr("ours", secret(), hsm_certificates().csr)
     (folder / f"cluster-abc_{FILE_NAMES[CertificateRole.CLUSTER]}").write_bytes(signed)
     request_in(folder).unlink()  # AWS returns no CSR after initialisation
@@ -125,7 +125,7 @@ def test_verify_also_checks_issuing_and_cluster_certificates(verify, tmp_path, f
     )
     (folder / ISSUER_FILE_NAME).unlink()
     assert "C21" not in verdicts(verify(folder, *roots_in(folder), "--json"))
-    (folder / "CustomerCA.CRT.txt").write_bytes(approver.made("other").certificate)
+    (folder / "CustomerCA.CRT.txt").write_bytes(approver.create_ca("other").certificate)
     ended = verify(folder, *roots_in(folder), "--json")
     assert (ended.code, verdicts(ended)["C23"]) == (REFUSED, "stop")
 

@@ -211,7 +211,7 @@ def test_report_is_saved_as_new_html_file_and_journalled(coordinator, tmp_path):
     save = ("report", coordinator.ids[0], "--out", tmp_path / "report.html")
     assert coordinator.run(*save).code == DONE
     assert "<!DOCTYPE html>" in (tmp_path / "report.html").read_text()
-    assert coordinator.acts()[-1] == "report_saved"
+    assert coordinator.event_names()[-1] == "report_saved"
     assert coordinator.run(*save).code == FILE
 
 

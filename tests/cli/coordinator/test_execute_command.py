@@ -13,7 +13,7 @@ from typing import Any
 
 import pytest
 
-from approver_gui.cli.coordinator.execute_session import LOOK_S
+from approver_gui.cli.coordinator.execute_session import POLL_S
 from approver_gui.errors import (
     ApproverError,
     FileAccessError,
@@ -70,8 +70,8 @@ def test_sign_with_two_approvals_writes_signature_that_verifies(terminal):
     signature = base64.b64decode(terminal.out.read_bytes())
     assert verifies(terminal.public(), "ecdsa", "sha256", DOCUMENT, signature, **AS_DATA)
     assert terminal.desk.asked_for(Sign) == 1
-    assert "signature_saved" in terminal.desk.acts()
-    assert terminal.made.waiting() == ()
+    assert "signature_saved" in terminal.desk.event_names()
+    assert terminal.signature_store.waiting() == ()
 
 
 def test_token_and_signature_of_one_file_are_saved_in_the_given_folders(terminal, tmp_path):
@@ -194,7 +194,7 @@ def test_missing_watched_folder_is_reported_and_watching_resumes(terminal):
 def test_execute_exits_with_too_few_approvals_if_the_wait_or_the_token_expires(terminal):
     ended = terminal.sign("--wait", "30", meanwhile=[terminal.add_approvals("user2")])
     assert (ended.code, "before enough approvals were received" in ended.out) == (TOO_FEW, True)
-    assert terminal.waits == 30 / LOOK_S
+    assert terminal.waits == 30 / POLL_S
     assert not terminal.out.exists()
     terminal.next_token()
     ended = terminal.sign("--json")
@@ -269,14 +269,14 @@ def test_signature_is_stored_elsewhere_or_shown_in_the_error_if_the_output_is_un
         both_approve(terminal)()
         terminal.out.write_text("in the way")
         if not is_kept:
-            terminal.made.folder.write_text("in the way")
+            terminal.signature_store.folder.write_text("in the way")
 
     with pytest.raises(FileAccessError, match="signature was created but") as caught:
         terminal.sign(meanwhile=[taken])
     if is_kept:
-        (kept,) = terminal.made.waiting()
-        assert kept.forms()
-        assert str(terminal.made.place(kept.ceremony)) in str(caught.value.detail)
+        (stored,) = terminal.signature_store.waiting()
+        assert stored.forms()
+        assert str(terminal.signature_store.place(stored.ceremony)) in str(caught.value.detail)
     else:
         signature = base64.b64decode(str(caught.value.detail).rpartition(" ")[2])
         assert verifies(terminal.public(), "ecdsa", "sha256", DOCUMENT, signature, **AS_DATA)
@@ -409,7 +409,7 @@ def test_every_file_in_folder_is_signed_and_saved(folders):
     assert folders.saved() == [f"{name}.sig.b64" for name in BATCH_FILES]
     assert len(list(folders.out.glob("*.receipt.json"))) == 3
     assert folders.desk.asked_for(Sign) == 3
-    assert folders.made.waiting() == ()
+    assert folders.signature_store.waiting() == ()
 
 
 def test_unsignable_file_does_not_stop_rest_of_folder(folders):

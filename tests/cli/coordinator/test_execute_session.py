@@ -8,7 +8,7 @@ import shutil
 import pytest
 
 from approver_gui.errors import FileAccessError, RefusedError
-from approver_gui.flows.exchange.watched_folder import MAX_FILES_A_LOOK
+from approver_gui.flows.exchange.watched_folder import MAX_FILES_PER_SCAN
 from approver_gui.flows.receipts.receipt_file import parse as parse_receipt
 from approver_gui.hsm.requests import GenerateToken, Sign
 from approver_gui.tokens.codec import parse
@@ -192,7 +192,7 @@ def test_rejection_behind_many_newer_files_is_read_before_signing(terminal):
     def return_drive():
         reject(terminal)()
         os.utime(terminal.drive / "user1.rejected.json", (0, 0))
-        for number in range(3 * MAX_FILES_A_LOOK):
+        for number in range(3 * MAX_FILES_PER_SCAN):
             (terminal.drive / f"x{number}.json").write_bytes(b"{}")
         both_approve(terminal)()
 
@@ -248,7 +248,7 @@ def test_error_for_an_unsaved_csr_names_finish_and_a_usable_receipt(terminal):
     options = ("--sign", draft, "--key", "release-key", "--form", "pem", "--out", terminal.out)
     with pytest.raises(FileAccessError) as raised:
         terminal.run(*options, meanwhile=[terminal.out.touch, both_approve(terminal)])
-    (receipt,) = (terminal.made.folder / "receipts").iterdir()
+    (receipt,) = (terminal.signature_store.folder / "receipts").iterdir()
     assert f"finish {receipt} --form pem" in str(raised.value.detail)
     again = ("--form", "pem", "--payload", draft, "--out", terminal.folder / "again.csr")
     assert Console(terminal.folder / "home").run("finish", receipt, *again).code == DONE

@@ -64,7 +64,7 @@ def test_nothing_is_signed_until_every_token_has_its_quorum(terminal):
         "signed",
         *(f"signed.{part}.receipt.json" for part in (1, 2, 3)),
     ]
-    assert terminal.made.waiting() == ()
+    assert terminal.signature_store.waiting() == ()
 
 
 def test_first_token_file_is_written_last_and_the_token_folder_is_watched_for_approvals(
@@ -254,7 +254,7 @@ def test_finish_command_recovers_a_signed_transaction_that_could_not_be_saved(
 
 
 def test_error_message_contains_the_signed_transaction_if_it_cannot_be_saved_anywhere(terminal):
-    terminal.made = SignatureStore(terminal.file / "signatures")
+    terminal.signature_store = SignatureStore(terminal.file / "signatures")
     with pytest.raises(FileAccessError, match="signed but not saved") as raised:
         terminal.sign(meanwhile=[lambda: (terminal.approve()(), terminal.out.mkdir())])
     terminal.out.rmdir()

@@ -79,7 +79,7 @@ def test_every_key_type_signs_each_kind_of_output_and_finish_rebuilds_it_from_a_
 
 @pytest.mark.long
 @pytest.mark.parametrize(
-    ("fault", "words"),
+    ("fault", "message"),
     [
         ("no draft", "is not a draft"),
         ("hash", "K1"),
@@ -98,7 +98,7 @@ def test_every_key_type_signs_each_kind_of_output_and_finish_rebuilds_it_from_a_
     ],
 )
 def test_unusable_draft_or_certificate_is_refused_before_a_token_is_requested(
-    terminal, fault, words
+    terminal, fault, message
 ):
     terminal.desk.make_key("ed", KeyKind.ED25519)
     own, rsa, ed = map(terminal.public, ("release-key", "seal-key", "ed"))
@@ -123,7 +123,7 @@ def test_unusable_draft_or_certificate_is_refused_before_a_token_is_requested(
         options += ["--certificate", write_input(terminal, "chain.pem", certificate)]
     with pytest.raises(RefusedError) as refusal:
         sign_with_approvals(terminal, "out", data, "--form", "pem", *options)
-    assert words in str(refusal.value.detail)
+    assert message in str(refusal.value.detail)
     assert terminal.desk.asked_for(GenerateToken) == 0
 
 
@@ -206,7 +206,7 @@ def test_receipt_verify_checks_both_the_content_and_the_signature_of_a_certifica
     )
     console = Console(terminal.folder / "home")
     der = x509.load_pem_x509_certificate(out.read_bytes()).public_bytes(Encoding.DER)
-    for data, code, words in (
+    for data, code, message in (
         (der, DONE, "the file's signature is the one"),
         (der[:-1] + bytes([der[-1] ^ 1]), REFUSED, "the file's signature is not the one"),
         (certificate_of(terminal.public()), REFUSED, "not the one that was approved"),
@@ -219,7 +219,7 @@ def test_receipt_verify_checks_both_the_content_and_the_signature_of_a_certifica
         )
         ended = console.run("receipt", "verify", receipt_path(out), *options, "--need", 2)
         assert ended.code == code
-        assert words in " ".join(ended.out.split())
+        assert message in " ".join(ended.out.split())
 
 
 @pytest.mark.long

@@ -47,7 +47,7 @@ def test_replace_withdraws_the_waiting_acceptance_or_says_that_there_is_none(
     second = sign(write_review_request(tmp_path / "2", b"Second\n"), "--replace")
     assert (second.code, "Withdrew your acceptance" in second.out) == (DONE, True)
     assert sign(write_review_request(tmp_path / "3", b"Third\n")).code == DONE
-    assert keyed_console.acts().count(JournalEvent.ACCEPTANCE_WITHDRAWN) == 1
+    assert keyed_console.event_names().count(JournalEvent.ACCEPTANCE_WITHDRAWN) == 1
 
 
 def test_acknowledgement_does_not_cover_a_warning_that_appears_at_the_prompt(
@@ -62,7 +62,7 @@ def test_acknowledgement_does_not_cover_a_warning_that_appears_at_the_prompt(
     ended = sign(second, "--acknowledge", "Checked by telephone", typed=passphrase())
     assert (ended.code, "new warning" in ended.err) == (REFUSED, True)
     assert not second.with_name("signed.json").exists()
-    assert keyed_console.acts().count(JournalEvent.TOKEN_SIGNED) == 1
+    assert keyed_console.event_names().count(JournalEvent.TOKEN_SIGNED) == 1
 
 
 def test_receipt_for_another_token_is_noted_but_leaves_the_approval_pending(
@@ -76,7 +76,7 @@ def test_receipt_for_another_token_is_noted_but_leaves_the_approval_pending(
     path.write_bytes(dump(a_receipt(parse(other.read_bytes()), sheet)))
     for _ in range(2):
         assert keyed_console.run("inspect", path, "--record").code == REFUSED
-    assert keyed_console.acts().count(JournalEvent.RECEIPT_NOTED) == len(pending) == 1
+    assert keyed_console.event_names().count(JournalEvent.RECEIPT_NOTED) == len(pending) == 1
     assert keyed_console.run("journal", "pending", "--json").json["pending"] == pending
     ended = sign(later, typed=())
     assert (ended.code, "V5" in ended.out) == (REFUSED, True)

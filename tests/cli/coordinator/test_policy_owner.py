@@ -44,11 +44,11 @@ def last_change(coordinator):
 def test_owner_needs_one_more_person_whose_signature_is_stored(coordinator, requester):
     files = signed_change(coordinator, requester, "user1 user2 user3")
     short = coordinator.policy("adopt", *files[:2], "--override-reason", "Urgent")
-    assert (short.code, coordinator.kept.policy_number) == (TOO_FEW, 1)
+    assert (short.code, coordinator.stored_roster.policy_number) == (TOO_FEW, 1)
     assert "user1 may have requested this change" in " ".join(short.out.split())
 
     assert coordinator.policy("adopt", *files).code == DONE
-    step = coordinator.kept.steps[-1]
+    step = coordinator.stored_roster.steps[-1]
     assert (len(step.token.signatures), len(step.keys)) == (3, 3)
     assert "override_reason" not in last_change(coordinator).facts
 

@@ -36,8 +36,8 @@ class RejectedChange(RosterConsole):
     def adopt(self, path, *more, people=("user2", "user3")):
         return self.policy("adopt", *(self.signed(path, name) for name in people), *more)
 
-    def last(self, act):
-        return self.recognition.journal.find(act)[-1]
+    def last(self, event):
+        return self.recognition.journal.find(event)[-1]
 
 
 @pytest.fixture
@@ -53,7 +53,7 @@ def test_rejected_change_is_adopted_only_with_a_recorded_reason(governed, is_giv
     path = governed.propose("first")
     reply = governed.rejected(path)
     ended = governed.adopt(path, *[reply] * is_given)
-    assert (ended.code, governed.kept.policy_number) == (REFUSED, 1)
+    assert (ended.code, governed.stored_roster.policy_number) == (REFUSED, 1)
     assert REASON in output_of(ended)
     reply.unlink()
     assert governed.adopt(path).code == REFUSED
@@ -97,7 +97,9 @@ def test_rejection_applies_after_a_person_is_renamed(governed):
     reply = governed.rejected(governed.propose("first"))
     governed.policy("adopt", reply)
     reply.unlink()
-    governed.keep(governed.kept.with_key("crypto-user/user1", key_of("user1").public, "Ann"))
+    governed.keep(
+        governed.stored_roster.with_key("crypto-user/user1", key_of("user1").public, "Ann")
+    )
     assert governed.adopt(governed.propose("second")).code == REFUSED
 
 
@@ -106,13 +108,13 @@ def test_rejection_does_not_end_with_approval_by_a_new_holder_of_the_user_name(g
     reply = governed.rejected(first)
     governed.policy("adopt", reply)
     reply.unlink()
-    governed.keep(governed.kept.with_key("crypto-user/user1", key_of("new").public))
+    governed.keep(governed.stored_roster.with_key("crypto-user/user1", key_of("new").public))
     assert governed.adopt(governed.ask(name="renewal.json")).code == DONE
-    governed.keep(governed.kept.with_key("crypto-user/user1", key_of("user1").public))
+    governed.keep(governed.stored_roster.with_key("crypto-user/user1", key_of("user1").public))
     again = governed.propose(
         "again"
     )  # the rejected rules and keys, but "new" approves as user1
-    governed.keep(governed.kept.with_key("crypto-user/user1", key_of("new").public))
+    governed.keep(governed.stored_roster.with_key("crypto-user/user1", key_of("new").public))
     files = governed.signed(again, "user1", "new"), governed.signed(again, "user2")
     ended = governed.policy("adopt", *files)
     assert (ended.code, REASON in output_of(ended)) == (REFUSED, True)

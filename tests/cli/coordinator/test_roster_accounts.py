@@ -41,19 +41,19 @@ def test_command_and_tab_warn_if_one_person_has_enough_keys(
     env, other, key, quorum, options, expected
 ):
     known = note_key(env, quorum)
-    env.keep(env.kept.with_key(other, key_of(key).public, "Person user2"))
+    env.keep(env.stored_roster.with_key(other, key_of(key).public, "Person user2"))
     env.policy("change", "--sheet", "required", *options)
     shown = env.policy("show")
     assert "user2 (Person user2)" in shown.out
-    warnings = people_overview(SignedOut(), env.kept, known).warnings
+    warnings = people_overview(SignedOut(), env.stored_roster, known).warnings
     for text in output_of(shown), " ".join(map(str, warnings)):
         assert [it for it in (SIGNS, CHANGES) if it in text] == expected
 
 
 def test_unapproved_name_is_not_shown_as_approved_and_hides_no_warning(env):
-    env.keep(env.kept.with_key("admin/admin", key_of("admin").public, "Person user2"))
+    env.keep(env.stored_roster.with_key("admin/admin", key_of("admin").public, "Person user2"))
     env.policy("change", "--sheet", "required")
-    env.keep(env.kept.with_key("admin/admin", key_of("admin").public, "Bob"))
+    env.keep(env.stored_roster.with_key("admin/admin", key_of("admin").public, "Bob"))
     shown = env.policy("show")
     assert "admin (Person user2)" in shown.out
     assert CHANGES in output_of(shown)

@@ -48,7 +48,7 @@ def strict(coordinator):
 
 
 def test_first_policy_needs_no_approvals_and_is_shown(strict):
-    assert strict.kept.policy == Policy(requires_sheet=True)
+    assert strict.stored_roster.policy == Policy(requires_sheet=True)
     shown = strict.policy("show").out
     for text in (
         "The operation sheet must also be approved.",
@@ -69,12 +69,14 @@ def test_rejection_blocks_is_kept_by_a_change_and_disabling_it_loosens(coordinat
     coordinator.keep(replace(a_roster(), policy=Policy(rejection_blocks=True)))
     ended = coordinator.policy("adopt", *coordinator.asked_and_signed("--sheet", "required"))
     assert (ended.code, "LOOSEN" in ended.out) == (DONE, False)
-    assert coordinator.kept.policy == Policy(requires_sheet=True, rejection_blocks=True)
+    assert coordinator.stored_roster.policy == Policy(
+        requires_sheet=True, rejection_blocks=True
+    )
     assert coordinator.policy("show", "--json").json["policy"]["rejection_blocks"] is True
     loosening = differences(
-        present_terms(coordinator.kept), QuorumPolicy(Policy(requires_sheet=True))
+        present_terms(coordinator.stored_roster), QuorumPolicy(Policy(requires_sheet=True))
     )
-    assert [str(change.words) for change in loosening if change.is_looser] == [
+    assert [str(change.message) for change in loosening if change.is_looser] == [
         "version 0.11.4 or earlier can execute a rejected operation without a reason"
     ]
 
@@ -95,25 +97,28 @@ def test_policy_changes_only_with_enough_approvals(strict):
     first, second = strict.asked_and_signed("--sheet", "wanted", "--reason", "openssl")
     few = strict.policy("adopt", first, "--json")
     assert (few.code, few.json["missing"], few.json["approvers"]) == (TOO_FEW, 1, ["user2"])
-    assert (strict.kept.policy, strict.kept.policy_number) == (Policy(requires_sheet=True), 1)
+    assert (strict.stored_roster.policy, strict.stored_roster.policy_number) == (
+        Policy(requires_sheet=True),
+        1,
+    )
     ended = strict.policy("adopt", first, second)
     assert ended.code == DONE, ended.err
     assert "LOOSEN the approval policy of Payments" in ended.out
-    assert (strict.kept.policy, strict.kept.policy_number) == (Policy(), 2)
+    assert (strict.stored_roster.policy, strict.stored_roster.policy_number) == (Policy(), 2)
 
 
 def test_policy_change_accepts_every_option_and_keeps_omitted_settings(coordinator):
     more = ("--need", "3", "--requester", "excluded", "--count", "persons")
     coordinator.policy("change", *more, "--person", "Person user2")
     wanted = Policy(3, frozenset(), frozenset({"Person user2"}), True, True)
-    assert coordinator.kept.policy == wanted
+    assert coordinator.stored_roster.policy == wanted
     out = ("--as", "user1", "--out", coordinator.folder / "same")
     after = coordinator.policy("change", *out, "--json", "--person", "").json["change"]["after"]
     assert (after["required_persons"], after["needed"]) == ([], "3")
 
 
 @pytest.mark.parametrize(
-    ("argv", "code", "words"),
+    ("argv", "code", "message"),
     [
         ("--need 3 --as user1", USAGE, "The change needs 2 approvals"),
         ("--need 3 --out f", REFUSED, ""),
@@ -125,9 +130,9 @@ def test_policy_change_accepts_every_option_and_keeps_omitted_settings(coordinat
         ),
     ],
 )
-def test_invalid_policy_change_is_refused(strict, argv, code, words):
+def test_invalid_policy_change_is_refused(strict, argv, code, message):
     ended = strict.policy("change", *argv.split())
-    assert (ended.code, words in ended.err) == (code, True)
+    assert (ended.code, message in ended.err) == (code, True)
 
 
 @pytest.mark.parametrize("has_number", [True, False])
@@ -215,10 +220,10 @@ def test_execute_refuses_roster_with_outdated_or_missing_policy(console, tmp_pat
 
     assert create("user1").code == DONE
     recognition = ClusterRecognition(console.places, console.clock)
-    recognition.turn_to()
-    recognition.keeper.load()
-    recognition.keeper.save(a_roster(), [member.user_id for member in a_roster().members])
-    path = recognition.keeper.path
+    recognition.select()
+    recognition.roster_file.load()
+    recognition.roster_file.save(a_roster(), [member.user_id for member in a_roster().members])
+    path = recognition.roster_file.path
     old = path.read_bytes()
     assert console.run("roster", "policy", "change", "--sheet", "required").code == DONE
     refused = create("user2", "--roster", a_plain_list(tmp_path, "user2"))

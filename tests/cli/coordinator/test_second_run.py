@@ -170,7 +170,7 @@ def test_another_attempt_is_not_mentioned_after_an_unknown_outcome(terminal):
 
 
 @pytest.mark.parametrize(
-    ("now", "form", "words"),
+    ("now", "form", "message"),
     [
         (START - timedelta(minutes=4), OutputForm.CMS, ""),
         (END, OutputForm.CMS, ""),
@@ -179,11 +179,11 @@ def test_another_attempt_is_not_mentioned_after_an_unknown_outcome(terminal):
         (START - timedelta(minutes=6), OutputForm.CMS, "not valid until 2026-01-01"),
     ],
 )
-def test_caution_names_a_certificate_that_is_not_valid(terminal, now, form, words):
+def test_caution_names_a_certificate_that_is_not_valid(terminal, now, form, message):
     caution = chain_caution(form, certificate_of(terminal.public(), "Releases"), now)
-    assert (caution is None) == (not words)
-    if words:
-        assert words in str(caution)
+    assert (caution is None) == (not message)
+    if message:
+        assert message in str(caution)
         assert str(caution).endswith("Its subject is CN=Releases.")
 
 

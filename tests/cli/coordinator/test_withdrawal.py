@@ -8,7 +8,7 @@ import pytest
 from approver_gui.cli.coordinator import request_command
 from approver_gui.cli.signals import StoppedError
 from approver_gui.flows.ceremony.withdrawal_notices import save_notices
-from approver_gui.flows.exchange.returned import signature_damage
+from approver_gui.flows.exchange.reply_checks import signature_damage
 from approver_gui.flows.exchange.withdrawals import dump_notice
 from approver_gui.journal import Journal
 from approver_gui.tokens.codec import parse

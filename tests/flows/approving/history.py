@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from tests.flows.approving.reviews import VALID_PAYMENTS, open_token, send_request
-from tests.flows.harness import ACKNOWLEDGED, Harness
+from tests.flows.harness import ACKNOWLEDGED, ApproverHarness
 from tests.keys.stand_ins import a_key
 from tests.payloads.real_life import SUPPLIERS, Payment, iban, payments
 
@@ -15,12 +15,12 @@ INVOICE = payments(SUPPLIERS[:1])
 """A file with one of the payments in ``VALID_PAYMENTS``."""
 
 
-def history_file(approver: Harness) -> Path:
+def history_file(approver: ApproverHarness) -> Path:
     (path,) = (approver.folder / "history").glob("*.jsonl")
     return path
 
 
-def install_old_history(approver: Harness, content: bytes) -> Path:
+def install_old_history(approver: ApproverHarness, content: bytes) -> Path:
     """Install a history file in the format of versions up to 0.2.0."""
     path = approver.folder / "payloads" / f"{a_key().public.fingerprint().hex()}.json"
     path.parent.mkdir(mode=0o700)

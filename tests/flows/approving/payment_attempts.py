@@ -19,7 +19,7 @@ from tests.builders import approval_data
 from tests.flows.approving.operation import key_token, write_token
 from tests.flows.approving.receipts import SHEET_KEY, a_receipt, record_receipt
 from tests.flows.approving.reviews import sheet_for
-from tests.flows.harness import ACKNOWLEDGED, Harness
+from tests.flows.harness import ACKNOWLEDGED, ApproverHarness
 from tests.keys.stand_ins import secret
 from tests.payloads.real_life import iban, order, payer, payment
 
@@ -111,7 +111,7 @@ def send_payments(approver, content, name="pay", *, due_in=0, is_request=False, 
     return path
 
 
-class PaymentApprover(Harness):
+class PaymentApprover(ApproverHarness):
     """An approver who receives payment files. The options are those of ``send_payments``."""
 
     def __init__(self, folder, file_format=as_csv):
@@ -200,6 +200,6 @@ def _describe(finding, message, payments):
     return [finding.check_id + urgency]
 
 
-def words_of(opened, check_id):
+def message_of(opened, check_id):
     """Return the messages of one check as one text."""
     return " ".join(str(it.words) for it in opened.findings if it.check_id == check_id)

@@ -17,7 +17,7 @@ from approver_gui.flows.receipts.receipt import key_fingerprint
 from approver_gui.flows.receipts.receipt_file import ReceiptFile, dump
 from approver_gui.signing.token_file import ServiceToken
 from approver_gui.tokens.operation_file import new
-from approver_gui.tokens.sheet import SheetKey, SignedOperationRequest
+from approver_gui.tokens.sheet import SheetFile, SheetKey
 from tests.builders import NOW
 from tests.flows.approving.operation import (
     DESPITE_FINDINGS,
@@ -45,9 +45,7 @@ def write_request(folder: Path, *, hsms: int = 3, hash_name: str = "sha256") -> 
     return write_token(folder, token, a_sheet(token, key=key, arguments=arguments))
 
 
-def a_receipt(
-    token: ServiceToken, sheet: SignedOperationRequest, payload: bytes = PAYLOAD
-) -> ReceiptFile:
+def a_receipt(token: ServiceToken, sheet: SheetFile, payload: bytes = PAYLOAD) -> ReceiptFile:
     algorithm = SHA256() if sheet.sheet.argument("hash") == "sha256" else SHA384()
     halves = decode_dss_signature(HSM_KEY.sign(payload, ec.ECDSA(algorithm)))
     signature = b"".join(half.to_bytes(32) for half in halves)

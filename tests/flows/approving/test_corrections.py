@@ -33,8 +33,8 @@ from tests.flows.approving.payment_attempts import (
     changed,
     changes_of,
     invoices,
+    message_of,
     warnings_of,
-    words_of,
 )
 from tests.flows.harness import ACKNOWLEDGED
 from tests.payloads.real_life import OWN_IBAN, iban, order, payer
@@ -74,7 +74,7 @@ def situation(changes, warnings):
 def amount_changes_after_an_approval(approver):
     approver.approve_file(SALARIES)
     opened = approver.review(NEW_AMOUNT[::-1], "export-2", due_in=1)
-    text = words_of(opened, "S10")
+    text = message_of(opened, "S10")
     assert "no receipt. Changed or added: Cedar. New execution date: 2026-03-15." in text
     assert "24,870.00 EUR can go out twice: Cedar, Fir, Elm, and 3 more." in text
     return opened
@@ -84,7 +84,7 @@ def amount_changes_after_an_approval(approver):
 def account_changes_after_an_approval_and_a_rejection(approver):
     approver.reject(approver.approve_file(SALARIES).opened)
     opened = approver.review(NEW_ACCOUNT)
-    assert 'then rejected ("Wrong row"), no receipt' in words_of(opened, "S10")
+    assert 'then rejected ("Wrong row"), no receipt' in message_of(opened, "S10")
     assert not opened.attached_sheet.correction.compared.is_trusted
     return opened
 
@@ -93,7 +93,7 @@ def account_changes_after_an_approval_and_a_rejection(approver):
 def amount_changes_after_a_rejection(approver):
     approver.reject(approver.review(SALARIES))
     opened = approver.review(NEW_AMOUNT[:-1])
-    assert re.search(r'rejected at .*"Wrong row".*Others may have', words_of(opened, "S10"))
+    assert re.search(r'rejected at .*"Wrong row".*Others may have', message_of(opened, "S10"))
     return opened
 
 
@@ -101,7 +101,7 @@ def amount_changes_after_a_rejection(approver):
 def amount_changes_after_an_acceptance(approver):
     approver.accept_file(SALARIES)
     opened = approver.review(NEW_AMOUNT, "pay-2", is_request=True)
-    assert re.search("accepted at .*Others may have", words_of(opened, "S10"))
+    assert re.search("accepted at .*Others may have", message_of(opened, "S10"))
     assert opened.attached_sheet.correction.compared.is_trusted
     return opened
 
@@ -155,7 +155,7 @@ def second_correction_follows_a_rejected_one(approver):
     approver.approve_file(SALARIES, "approved")
     approver.reject(approver.review(NEW_AMOUNT))
     opened = approver.review(changed(SALARIES, "Cedar", amount=3791))
-    assert re.search(r"Resembles approved\..*If approved\.\w+ was", words_of(opened, "S10"))
+    assert re.search(r"Resembles approved\..*If approved\.\w+ was", message_of(opened, "S10"))
     return opened
 
 
@@ -285,7 +285,7 @@ def token_is_renewed_after_accepted_warnings(approver):
     approver.clock.move(minutes=11)
     opened = approver.review((*NEW_ACCOUNT, BOGUS))
     assert opened.is_confirmation
-    assert words_of(opened, "S10").count("Accepted in your review") == 2
+    assert message_of(opened, "S10").count("Accepted in your review") == 2
     return opened
 
 
@@ -311,7 +311,7 @@ def renewed_token_has_another_key(approver):
 def renewed_token_has_another_requester(approver):
     approver.approve_file(SALARIES)
     opened = review_in_full(approver, SALARIES, requester="user8")
-    assert "user8 is a new requester" in words_of(opened, "S10")
+    assert "user8 is a new requester" in message_of(opened, "S10")
     return opened
 
 
@@ -336,7 +336,7 @@ def test_second_attempt_shows_its_changes_and_needs_a_reason_only_for_a_warning(
     approver = PaymentApprover(tmp_path, file_format)
     opened = arrange(approver)
     assert (changes_of(opened), warnings_of(opened)) == (changes, warnings)
-    assert "paid" not in words_of(opened, "S10").replace("approved or paid", "")
+    assert "paid" not in message_of(opened, "S10").replace("approved or paid", "")
     if warnings:
         with pytest.raises(RefusedError):
             approver.approve(opened)
@@ -358,7 +358,7 @@ def test_file_corrects_another_only_within_30_days(approver, days, is_correction
 def test_question_says_if_the_earlier_token_is_still_valid(approver, minutes, is_valid):
     approver.approve_file(SALARIES)
     approver.clock.move(minutes=minutes)
-    text = words_of(approver.review(NEW_AMOUNT), "S10")
+    text = message_of(approver.review(NEW_AMOUNT), "S10")
     assert ("The earlier token is valid until" in text) is is_valid
 
 
@@ -480,7 +480,7 @@ def test_no_payment_is_the_same_if_an_earlier_release_stored_no_rows(approver):
         "7106: Removed, was 5,200.00 EUR",
     ]
     assert warnings_of(opened) == ["Account changed: Birch!", "question"]
-    text = words_of(approver.review(changed(SALARIES, "Elm", reference="Card 4711")), "S10")
+    text = message_of(approver.review(changed(SALARIES, "Elm", reference="Card 4711")), "S10")
     assert "The payees' totals and accounts are the same." in text
     assert "amounts are the same" not in text
 
@@ -575,7 +575,7 @@ def test_late_receipt_warns_and_leaves_a_reminder_until_closed(tmp_path, file_fo
     match = approver.record(first)
     assert [it.check_id for it in match.findings if it.verdict is not Verdict.GOOD] == ["J5"]
     later = "another one" if rows is SALARIES else "its correction pay."
-    assert f"but you approved {later}" in words_of(match, "J5")
+    assert f"but you approved {later}" in message_of(match, "J5")
     approver.clock.move(days=40)
     assert receipt_reminders(approver) == [InboxReminder.DUPLICATE]
 
@@ -604,5 +604,5 @@ def test_receipt_for_the_second_attempt_raises_no_alarm(approver, rows):
 def test_receipt_that_was_recorded_before_the_second_attempt_is_not_late(approver, rows):
     approver.record(first := approver.approve_file(SALARIES))
     approver.approve_file(rows)
-    assert words_of(approver.record(first), "J5") == ""
+    assert message_of(approver.record(first), "J5") == ""
     assert receipt_reminders(approver) == []

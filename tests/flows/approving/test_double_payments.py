@@ -12,9 +12,9 @@ from tests.flows.approving.payment_attempts import (
     changed,
     changes_of,
     invoices,
+    message_of,
     send_payments,
     warnings_of,
-    words_of,
 )
 from tests.flows.harness import ACKNOWLEDGED
 
@@ -80,7 +80,7 @@ def test_damaged_record_of_rejected_files_warns(approver):
     approver.record(opened=opened)
     log = approver.folder / "attempts" / "unapproved.jsonl"
     log.write_bytes(log.read_bytes()[:20])
-    assert "unapproved.jsonl cannot be read" in words_of(approver.review(NEW_AMOUNT), "S10")
+    assert "unapproved.jsonl cannot be read" in message_of(approver.review(NEW_AMOUNT), "S10")
 
 
 @pytest.mark.parametrize("is_own_first", [True, False])

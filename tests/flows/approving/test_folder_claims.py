@@ -11,7 +11,7 @@ import pytest
 
 from approver_gui.errors import RefusedError, TokenFileError
 from approver_gui.flows.approving.batch_checks import plan_batch
-from approver_gui.flows.approving.folder_claims import look_again
+from approver_gui.flows.approving.folder_claims import scan_again
 from approver_gui.flows.approving.inbox.request_list import list_chosen
 from approver_gui.flows.approving.record import records_of
 from approver_gui.flows.approving.replies import signed_rejection
@@ -207,7 +207,7 @@ def test_claim_that_arrives_during_a_review_prevents_signing(approver, text, is_
     with pytest.raises(RefusedError) as refusal:
         approver.approve(opened, DESPITE_FINDINGS)
     assert text in str(refusal.value.detail)
-    assert "token_signed" not in approver.acts()
+    assert "token_signed" not in approver.event_names()
     approver.approve(approver.flow.refresh(opened), DESPITE_FINDINGS)
 
 
@@ -244,8 +244,8 @@ def test_recent_listing_of_a_changed_folder_hides_no_claim_about_another_file(ap
     withdraw(second)
     recent = {}
 
-    assert not look_again(first.related, recent).is_withdrawn
-    assert look_again(second.related, recent).is_withdrawn
+    assert not scan_again(first.related, recent).is_withdrawn
+    assert scan_again(second.related, recent).is_withdrawn
 
 
 def test_folder_is_listed_again_unless_its_listing_is_recent(approver):
@@ -253,4 +253,4 @@ def test_folder_is_listed_again_unless_its_listing_is_recent(approver):
     withdraw(opened)
     recent = {opened.path.parent: (time.monotonic() - 1, related.folder_stamp)}
 
-    assert look_again(related, recent).is_withdrawn
+    assert scan_again(related, recent).is_withdrawn

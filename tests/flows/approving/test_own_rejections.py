@@ -44,7 +44,7 @@ def in_new_folder(root, **changes):
     )
 
 
-def said(opened, check_id):
+def messages_of(opened, check_id):
     return [(it.mark, str(it.words)) for it in opened.findings if it.check_id == check_id]
 
 
@@ -61,7 +61,7 @@ def test_own_rejection_gives_the_same_warning_as_the_lost_journal_and_is_recorde
     lose_records(approver)
     for _time in range(2):
         assert approver.flow.open(opened.path).findings == expected
-    assert approver.acts().count("rejection_recognised") == 1
+    assert approver.event_names().count("rejection_recognised") == 1
     saved.with_name("answer.json").unlink()
     assert problems(approver.flow.open(opened.path))["T15"] == "doubt"
 
@@ -71,8 +71,8 @@ def test_own_rejection_applies_to_the_same_payload_in_another_folder(approver, k
     approver.reject(kind(approver))
     lose_records(approver)
     opened = approver.flow.open(in_new_folder(approver.drive, requester_role="admin"))
-    ((mark, words),) = said(opened, "V4")
-    assert (mark, words.endswith("The account is forged")) == ("doubt", True)
+    ((mark, message),) = messages_of(opened, "V4")
+    assert (mark, message.endswith("The account is forged")) == ("doubt", True)
 
 
 def test_own_rejection_of_a_removed_token_applies_to_its_successor(approver):
@@ -109,7 +109,7 @@ def test_scope_is_added_when_the_sheet_arrives_after_the_rejection(approver):
         approver.inbox(approver.drive)
     first.attached_sheet.path.write_bytes(sheet)
     approver.inbox(approver.drive)
-    assert approver.acts().count("rejection_recognised") == 2
+    assert approver.event_names().count("rejection_recognised") == 2
     shutil.rmtree(approver.operation)
     assert problems(approver.flow.open(in_new_folder(approver.drive))) == {"V4": "doubt"}
 
@@ -127,8 +127,8 @@ def test_rejection_in_the_approvers_name_without_their_signature_stays_a_claim(a
     lose_records(approver)
     assert approver.notes(approver.drive) == [("REVIEW", "NEW")]
     opened = approver.flow.open(first.path)
-    assert (problems(opened), len(said(opened, "V6"))) == ({"V6": "doubt"}, 1)
-    assert "rejection_recognised" not in approver.acts()
+    assert (problems(opened), len(messages_of(opened, "V6"))) == ({"V6": "doubt"}, 1)
+    assert "rejection_recognised" not in approver.event_names()
 
 
 def test_later_acceptance_settles_a_recognised_rejection(approver):
@@ -138,7 +138,7 @@ def test_later_acceptance_settles_a_recognised_rejection(approver):
     approver.inbox(approver.drive)
     opened = approver.open_token()
     assert opened.is_confirmation
-    assert [mark for mark, _words in said(opened, "V4")] == ["note"]
+    assert [mark for mark, _message in messages_of(opened, "V4")] == ["note"]
 
 
 def test_recognised_rejection_ends_an_acceptance_in_an_older_backup(approver):
@@ -189,7 +189,7 @@ def test_inspect_recognises_a_rejection_without_writing_and_sign_refuses(tmp_pat
 
 
 @pytest.mark.parametrize(
-    ("acts", "is_missing"),
+    ("events", "is_missing"),
     [
         ((), False),
         ((JournalEvent.KEY_CREATED,), False),
@@ -202,15 +202,15 @@ def test_inspect_recognises_a_rejection_without_writing_and_sign_refuses(tmp_pat
 )
 @pytest.mark.parametrize("archives", [False, True])
 def test_missing_records_are_reported_only_if_the_key_was_restored_without_them(
-    approver, acts, is_missing, archives
+    approver, events, is_missing, archives
 ):
-    for act in acts:
-        approver.journal.record(act, fingerprint="ab" * 32)
+    for event in events:
+        approver.journal.record(event, fingerprint="ab" * 32)
         if archives:
             approver.journal.set_aside()
     assert bool(KeyManager(approver.store, approver.journal).missing_records()) is is_missing
-    assert [mark for mark, _words in said(approver.open_request(), "V4")] == [
+    assert [mark for mark, _message in messages_of(approver.open_request(), "V4")] == [
         "note"
     ] * is_missing
     approver.clock.move(days=30)
-    assert said(approver.open_request(), "V4") == []
+    assert messages_of(approver.open_request(), "V4") == []

@@ -78,7 +78,7 @@ def test_earlier_approval_or_receipt_warns_on_the_request_and_again_on_its_token
 def test_receipt_for_a_token_that_others_approved_ends_the_wait_and_warns_of_a_repeat(approver):
     accept_request(approver, key=SHEET_KEY)
     assert receive_from_others(approver).recorded_at
-    assert (approver.acts()[-1], approver.flow.awaiting_token()) == (
+    assert (approver.event_names()[-1], approver.flow.awaiting_token()) == (
         JournalEvent.RECEIPT_NOTED,
         (),
     )
@@ -119,7 +119,7 @@ def test_only_one_of_two_instances_signs_if_both_approve_an_operation_at_once(ap
         results = {type(result): result for result in pool.map(approve, flows, paths)}
     assert set(results) == {TokenSigned, RefusedError}
     assert "You already approved" in str(results[RefusedError])
-    assert approver.acts().count(JournalEvent.TOKEN_SIGNED) == 1
+    assert approver.event_names().count(JournalEvent.TOKEN_SIGNED) == 1
 
 
 def test_edit_of_the_same_size_right_after_an_approval_prevents_the_next_signature(approver):
@@ -248,7 +248,7 @@ def test_check_that_ran_at_the_review_but_cannot_run_now_is_a_warning(approver, 
 def test_withdrawal_is_recorded_once_and_the_request_can_be_accepted_again(approver):
     path = accept_request(approver).opened.path
     approver.restart().withdraw(withdraw_review(approver))
-    assert approver.acts().count(JournalEvent.ACCEPTANCE_WITHDRAWN) == 1
+    assert approver.event_names().count(JournalEvent.ACCEPTANCE_WITHDRAWN) == 1
     approver.approve(approver.flow.open(path))
     assert open_token(approver).is_confirmation
 

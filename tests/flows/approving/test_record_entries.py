@@ -102,16 +102,16 @@ def test_receipt_ends_an_acceptance_unless_it_or_its_approval_is_earlier(feeder)
 
 
 @pytest.mark.parametrize(
-    ("act", "name", "acceptances"),
+    ("event", "name", "acceptances"),
     [
         (JournalEvent.TOKEN_REJECTED, "rejections", 0),
         (JournalEvent.ACCEPTANCE_WITHDRAWN, "withdrawals", 0),
         (JournalEvent.RECEIPT_MATCHED, "receipts", 1),
     ],
 )
-def test_rejection_withdrawal_and_receipt_end_an_operation(feeder, act, name, acceptances):
+def test_rejection_withdrawal_and_receipt_end_an_operation(feeder, event, name, acceptances):
     accept(feeder)
-    entries = tuple(feeder.add(act, content="c") for _ in range(2))
+    entries = tuple(feeder.add(event, content="c") for _ in range(2))
     record, time = feeder.summary.of("c"), entries[-1].at
     assert (getattr(record, name), len(feeder.summary.acceptances())) == (entries, acceptances)
     assert [record.has_ended_since(it) for it in (time, time + SECOND)] == [True, False]
@@ -163,8 +163,8 @@ def test_service_approval_is_pending_until_it_is_matched_or_closed(feeder):
         JournalEvent.RECEIPT_MATCHED,
         JournalEvent.APPROVAL_CLOSED,
     )
-    for digest, act in zip("bcd", endings, strict=True):
-        feeder.add(act, digests=(digest,))
+    for digest, event in zip("bcd", endings, strict=True):
+        feeder.add(event, digests=(digest,))
     assert [astuple(item) for item in feeder.summary.pending()] == [
         (1, first.at, "a", "x, y", "Pay", False),
         (3, NOW + 3 * SECOND, "b", "", None, False),

@@ -27,7 +27,7 @@ from approver_gui.keys.signers import votes
 from approver_gui.payloads.preview import MAX_DRAWN_BYTES
 from approver_gui.signing.checks import Verdict
 from approver_gui.tokens.codec import parse as parse_token
-from approver_gui.tokens.file_matching import token_of
+from approver_gui.tokens.file_matching import matching_token
 from approver_gui.tokens.operation_file import dump, new, parse_operation
 from approver_gui.tokens.rejection import parse_rejection
 from approver_gui.tokens.sheet import PayloadFacts, SheetPayload
@@ -214,7 +214,7 @@ def test_resaved_or_emailed_sheet_keeps_its_signed_data(approver, saved):
     data = saved(dump(signed.sheet))
     assert parse_operation(data).signatures == signed.sheet.signatures
     assert votes(parse_operation(data), []).strangers == 1
-    assert token_of([opened.token], "from a mail", data) == opened.token
+    assert matching_token([opened.token], "from a mail", data) == opened.token
     approver.flow.record_rejection(
         opened, "Not agreed", "user1", username="user1", passphrase=secret()
     )

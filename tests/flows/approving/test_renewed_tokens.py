@@ -13,9 +13,9 @@ from tests.flows.approving.operation import key_token
 from tests.flows.approving.payment_attempts import (
     SALARIES,
     invoices,
+    message_of,
     new_operation_folder,
     send_payments,
-    words_of,
 )
 from tests.flows.approving.reviews import flagged_checks, marks_of
 from tests.flows.approving.transactions import THREE_INPUTS
@@ -79,7 +79,7 @@ def test_each_renewal_counts_the_approvals_without_a_receipt_which_stay_pending(
     for count in (1, 2):
         opened = approver.flow.open(*send_file(approver))
         assert flagged_checks(opened) == {"V3"}
-        assert f"receipt: {count}. Each could have signed anything" in words_of(opened, "V3")
+        assert f"receipt: {count}. Each could have signed anything" in message_of(opened, "V3")
         approver.approve(opened, ACKNOWLEDGED)
     assert len(records_of(approver.journal).pending()) == 3
 

@@ -19,9 +19,9 @@ from tests.flows.approving.payment_attempts import (
     changed,
     changes_of,
     invoices,
+    message_of,
     send_payments,
     warnings_of,
-    words_of,
 )
 from tests.flows.approving.reviews import withdraw_review
 from tests.flows.harness import ACKNOWLEDGED, USER1
@@ -92,7 +92,7 @@ def test_correction_of_a_file_that_was_only_rejected_gets_a_note(approver):
     approver.reject(approver.review(staff()))
     opened = approver.review(staff(percent=80))
     assert warnings_of(opened) == []
-    assert "Others may have approved that file." in words_of(opened, "S10")
+    assert "Others may have approved that file." in message_of(opened, "S10")
 
 
 def test_question_is_asked_about_a_third_copy_after_a_replacement(approver):
@@ -101,7 +101,7 @@ def test_question_is_asked_about_a_third_copy_after_a_replacement(approver):
         approver.clock.move(days=1)
     opened = approver.review(staff())
     assert warnings_of(opened) == QUESTION
-    assert "You approved or accepted 2 earlier versions" in words_of(opened, "S10")
+    assert "You approved or accepted 2 earlier versions" in message_of(opened, "S10")
 
 
 @pytest.mark.parametrize(("percent", "expected"), [(50, []), (85, []), (95, QUESTION)])
@@ -227,7 +227,7 @@ def test_correction_replaces_only_the_closest_of_two_separate_files(
     correction = changed(rows, "Elm", amount=4700)
     opened = approver.accept_file(correction, "new").opened
     assert warnings_of(opened) == QUESTION
-    assert f"It also resembles {other}." in words_of(opened, "S10")
+    assert f"It also resembles {other}." in message_of(opened, "S10")
     assert waiting(approver) == sorted([other, "new"])
     tokens = approver.review(other_rows, other), approver.review(correction, "new")
     assert [warnings_of(it) for it in tokens] == [[], []]
@@ -236,9 +236,9 @@ def test_correction_replaces_only_the_closest_of_two_separate_files(
 def test_different_payments_lead_to_the_question_about_the_next_file(approver):
     accept_salaries_and_holiday_pay(approver)
     opened = approver.review(changed(HOLIDAY_PAY, "Elm", amount=4700), "new", is_request=True)
-    assert "If holiday." in words_of(opened, "S10")
+    assert "If holiday." in message_of(opened, "S10")
     opened = approver.flow.refresh(opened.as_different())
-    assert "If salaries." in words_of(opened, "S10")
+    assert "If salaries." in message_of(opened, "S10")
     approver.approve(opened, ACKNOWLEDGED)
     assert waiting(approver) == ["holiday", "new"]
 
@@ -257,7 +257,7 @@ def test_question_about_the_closest_file_hides_no_other_one(approver, extra_pay,
     approver.approve_different(extra_pay, "extra", is_request=True)
     opened = approver.accept_file(rows, "new").opened
     assert warnings_of(opened) == ["S10", *QUESTION]
-    assert "also repeats payments in salaries." in words_of(opened, "S10")
+    assert "also repeats payments in salaries." in message_of(opened, "S10")
     assert warnings_of(approver.review(rows, "new")) == []
 
 
@@ -265,7 +265,7 @@ def test_merged_file_replaces_both_of_its_halves(approver):
     approver.accept_file(staff()[:3], "first")
     approver.accept_file(staff()[3:], "second")
     opened = approver.accept_file(staff(percent=95), "whole").opened
-    assert "You approved or accepted 2 earlier versions" in words_of(opened, "S10")
+    assert "You approved or accepted 2 earlier versions" in message_of(opened, "S10")
     assert waiting(approver) == ["whole"]
 
 

@@ -110,14 +110,14 @@ def test_file_that_was_already_open_is_compared_before_it_is_signed(approver):
     interrupt(approver, first)
     with pytest.raises(RefusedError):
         approver.approve(second, USER1)
-    assert approver.acts().count("token_signed") == 1
+    assert approver.event_names().count("token_signed") == 1
 
 
 def test_interrupted_acceptance_withdraws_the_request_that_it_replaces(approver):
     approver.accept_file(SALARIES)
     opened = approver.review(invoices(8), is_request=True)
     entry = interrupt(approver, approver.flow.refresh(opened.replacing()))
-    assert "acceptance_withdrawn" not in approver.acts()
+    assert "acceptance_withdrawn" not in approver.event_names()
 
     return_as_qr_code(approver, entry)
 

@@ -123,9 +123,9 @@ def test_burst_of_decisions_keeps_the_last_backup_of_each_earlier_period(old):
     old.now += timedelta(hours=1)
     burst = [next_auto_backup(old, timedelta(minutes=1)) for _ in range(12)]
 
-    kept = set(old.drive.iterdir())
-    assert {good, daily[0], *daily[-7:], *burst[-3:]} <= kept
-    assert len(kept) < 29
+    remaining = set(old.drive.iterdir())
+    assert {good, daily[0], *daily[-7:], *burst[-3:]} <= remaining
+    assert len(remaining) < 29
 
 
 def test_few_decisions_keep_the_last_good_backup_of_the_same_hour(old):

@@ -205,7 +205,7 @@ def test_last_seal_is_that_of_the_last_complete_entry():
 
 
 @pytest.mark.parametrize(
-    ("step", "kept"),
+    ("step", "remaining"),
     [
         # The first backup begins the day or the month.
         (timedelta(hours=1), [0, *range(22, 30)]),
@@ -213,7 +213,7 @@ def test_last_seal_is_that_of_the_last_complete_entry():
         (timedelta(days=31), range(18, 30)),
     ],
 )
-def test_rotation_keeps_the_ends_of_four_hours_seven_days_and_six_months(step, kept):
+def test_rotation_keeps_the_ends_of_four_hours_seven_days_and_six_months(step, remaining):
     start = datetime(2026, 1, 1, tzinfo=UTC)
     template = "records-{:%Y%m%dT%H%M%S}Z-{}-{}.backup"
     periods = [
@@ -222,5 +222,5 @@ def test_rotation_keeps_the_ends_of_four_hours_seven_days_and_six_months(step, k
     ]
     names = ["another name.backup", *(name for period in periods for name in period)]
     ends = [name for period in periods for name in (period[0], period[-1])]
-    expected = {names[0], *periods[-1], *(ends[index] for index in kept)}
+    expected = {names[0], *periods[-1], *(ends[index] for index in remaining)}
     assert [it[0] for it in superseded(names)] == [it for it in names if it not in expected]

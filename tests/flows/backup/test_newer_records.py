@@ -93,15 +93,15 @@ def test_set_aside_loses_nothing_and_is_recorded_after_any_interruption(tmp_path
                 result, is_interrupted = set_aside(home, file), False
             except JournalError:
                 result, is_interrupted = home.restore(file), True  # The choice is remembered.
-        kept, after = files_in(result.kept), files_in(home.folder)
+        aside_files, after = files_in(result.aside_folder), files_in(home.folder)
         for name, content in before.items():
             if name.startswith(("data/keys", "data/authorities")):
                 assert after[name] == content
             elif not name.startswith("config/"):
-                assert content in (kept.get(name), after.get(name)), name
+                assert content in (aside_files.get(name), after.get(name)), name
         (entry,) = home.journal.find(JournalEvent.RECORDS_RESTORED)
-        assert (entry.facts["set_aside"], entry.text("folder")) == (2, result.kept.name)
-        assert str(result.kept) in " ".join(map(str, result.notes))
+        assert (entry.facts["set_aside"], entry.text("folder")) == (2, result.aside_folder.name)
+        assert str(result.aside_folder) in " ".join(map(str, result.notes))
         if not is_interrupted:
             break
     assert allowed > 3

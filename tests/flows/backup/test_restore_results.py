@@ -25,7 +25,7 @@ from tests.flows.backup.homes import CODE, error_of, files_in, write_independent
 from tests.flows.people.rosters import EMPTY_POLICY, with_policy_step
 
 MADE_AT = datetime(2026, 1, 2, 3, 4, 5, tzinfo=UTC)
-KEPT = "before-restore-20260314T120000Z"
+ASIDE_NAME = "before-restore-20260314T120000Z"
 ALWAYS = [
     "Decisions after 2026-01-02T03:04:05Z are missing.",
     "Use these records on only one computer, because two journals cannot be merged.",
@@ -66,7 +66,7 @@ def test_restore_into_an_empty_home_is_recorded_and_covers_the_journal(old, new)
     journal, seal = old.journal.path.read_bytes(), old.journal.find()[-1].seal
     result = restore(new, {JOURNAL: journal, "data/a": b"a"})
     assert result.backup == RecordsBackup(new.drive / "file", MADE_AT, "00" * 32, True, 2)
-    assert (result.kept, result.policies, notes_of(result)) == (None, (), [])
+    assert (result.aside_folder, result.policies, notes_of(result)) == (None, (), [])
     assert set(files_in(new.folder)) == {JOURNAL, "data/a", "config/backup.json"}
     assert not list(new.folder.rglob("*.part"))
     entry = new.journal.find()[-1]
@@ -111,9 +111,15 @@ def test_only_changed_and_obsolete_files_and_the_journal_are_set_aside(new):
 
     result = restore(new, {JOURNAL: journal, "data/same": b"local", **backup})
 
-    kept = new.places.state / KEPT
-    assert (result.kept, notes_of(result)) == (kept, [f"The replaced files are in {kept}."])
-    assert files_in(kept) == {JOURNAL: journal, **dict.fromkeys(changed + obsolete, b"local")}
+    aside_folder = new.places.state / ASIDE_NAME
+    assert (result.aside_folder, notes_of(result)) == (
+        aside_folder,
+        [f"The replaced files are in {aside_folder}."],
+    )
+    assert files_in(aside_folder) == {
+        JOURNAL: journal,
+        **dict.fromkeys(changed + obsolete, b"local"),
+    }
     files = files_in(new.folder)
     assert [files.get(name) for name in stay + changed + obsolete] == (
         [b"local"] * 5 + [b"backup"] * 2 + [None] * 2
@@ -121,7 +127,7 @@ def test_only_changed_and_obsolete_files_and_the_journal_are_set_aside(new):
     assert dict(new.journal.find()[-1].facts) == {
         "fingerprint": code_id(key_of(CODE)),
         "made_at": "2026-01-02T03:04:05Z",
-        "archived": f"{KEPT}/state/journal.jsonl",
+        "archived": f"{ASIDE_NAME}/state/journal.jsonl",
         "sha256": hashlib.sha256(journal).hexdigest(),
     }
 
@@ -129,18 +135,18 @@ def test_only_changed_and_obsolete_files_and_the_journal_are_set_aside(new):
 @pytest.mark.linux_only("the time zone is changed")
 @pytest.mark.usefixtures("berlin")
 def test_replaced_files_get_a_folder_that_neither_home_nor_backup_has(new):
-    new.write("data/a", f"state/{KEPT}/a")
-    assert restore(new, {f"state/{KEPT}-2/a": b""}).kept.name == f"{KEPT}-3"
+    new.write("data/a", f"state/{ASIDE_NAME}/a")
+    assert restore(new, {f"state/{ASIDE_NAME}-2/a": b""}).aside_folder.name == f"{ASIDE_NAME}-3"
 
 
 def test_interrupted_restore_keeps_its_folder_and_the_first_copies(new):
-    kept = "before-restore-20250101T000000Z"
-    new.write("state/restoring", content=f"{kept}\n")
-    new.write(f"state/{kept}/data/a", f"state/{kept}/{JOURNAL}", content="original")
+    aside_name = "before-restore-20250101T000000Z"
+    new.write("state/restoring", content=f"{aside_name}\n")
+    new.write(f"state/{aside_name}/data/a", f"state/{aside_name}/{JOURNAL}", content="original")
     new.write("data/a", JOURNAL, content="half restored")
     result = restore(new, {"data/a": b"backup"})
-    assert files_in(result.kept) == dict.fromkeys(["data/a", JOURNAL], b"original")
-    assert (result.kept.name, new.places.restore_marker.exists()) == (kept, False)
+    assert files_in(result.aside_folder) == dict.fromkeys(["data/a", JOURNAL], b"original")
+    assert (result.aside_folder.name, new.places.restore_marker.exists()) == (aside_name, False)
     assert new.journal.find()[-1].text("sha256") == hashlib.sha256(b"original").hexdigest()
 
 
@@ -157,7 +163,10 @@ def test_connections_follow_the_embedded_clusters_that_are_in_the_backup(new):
 def test_file_of_several_chunks_is_compared_and_joined_completely(new):
     text = "a" * CHUNK_BYTES + "b"
     new.write("data/same", content=text)
-    assert restore(new, dict.fromkeys(["data/same", "data/clusters.json"], text)).kept is None
+    assert (
+        restore(new, dict.fromkeys(["data/same", "data/clusters.json"], text)).aside_folder
+        is None
+    )
     assert new.places.clusters_file.read_text() == text
 
 
@@ -180,12 +189,16 @@ def test_copies_are_renamed_before_the_records_and_all_is_synced(new, monkeypatc
     assert [
         event[7:] for event in events if event.startswith("rename") and ".part" not in event
     ] == [
-        *("state/restoring", f"state/{KEPT}/data/b/obsolete", f"state/{KEPT}/data/a/changed"),
+        *(
+            "state/restoring",
+            f"state/{ASIDE_NAME}/data/b/obsolete",
+            f"state/{ASIDE_NAME}/data/a/changed",
+        ),
         *("data/a/changed", JOURNAL, "config/backup.json"),
     ]
     marked, placed = map(events.index, ("rename state/restoring", "rename data/a/changed"))
     assert "sync data/.approver-gui-restore.part/a/changed" in events[:marked]
-    assert {"sync data/b", f"sync state/{KEPT}/data/a"} <= set(events[marked:placed])
+    assert {"sync data/b", f"sync state/{ASIDE_NAME}/data/a"} <= set(events[marked:placed])
     assert ("sync data/a" in events[placed:], events[-1]) == (True, "sync state")
 
 
@@ -267,7 +280,7 @@ def test_failed_rename_leaves_a_marker_with_the_folder_of_the_copies(new, monkey
         " use another drive. Run approver-gui backup restore again with"
         " the same file. Nothing is lost."
     )
-    assert files_in(new.folder) == {"state/restoring": KEPT.encode()}
+    assert files_in(new.folder) == {"state/restoring": ASIDE_NAME.encode()}
 
 
 # --- Notes ---

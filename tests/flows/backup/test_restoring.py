@@ -19,13 +19,13 @@ from tests.kill_points import killed_at_every_step
 from tests.systems import has_mode
 
 NEWER = ("state/history/other.jsonl", "data/rosters/other.json")
-KEPT = ("data/keys/mine.key.json", "data/signatures/0a.json")
+PRESERVED = ("data/keys/mine.key.json", "data/signatures/0a.json")
 
 
 def use(home: RecordsHome) -> None:
     """Give a home records of its own, but no decision."""
     home.journal.record(JournalEvent.TOKEN_OPENED)
-    home.write("state/history/key.jsonl", *NEWER, *KEPT, content="local")
+    home.write("state/history/key.jsonl", *NEWER, *PRESERVED, content="local")
 
 
 def test_backup_becomes_the_current_journal_and_other_records_are_set_aside(old, new):
@@ -33,14 +33,16 @@ def test_backup_becomes_the_current_journal_and_other_records_are_set_aside(old,
     use(new)
     before = files_in(new.folder)
 
-    kept = new.restore(backup.file).kept
+    aside_folder = new.restore(backup.file).aside_folder
 
-    assert files_in(kept) == {name: data for name, data in before.items() if name not in KEPT}
+    assert files_in(aside_folder) == {
+        name: data for name, data in before.items() if name not in PRESERVED
+    }
     current = {
         name: data for name, data in records_in(new.folder).items() if "before" not in name
     }
-    assert current == {**records_in(old.folder), KEPT[1]: b"local"}
-    assert (new.folder / KEPT[0]).exists()
+    assert current == {**records_in(old.folder), PRESERVED[1]: b"local"}
+    assert (new.folder / PRESERVED[0]).exists()
     *entries, restored = new.journal.find()
     assert entries == list(old.journal.find()[:-1])
     replaced = (new.places.state / restored.text("archived")).read_bytes()
@@ -73,7 +75,7 @@ def test_later_decision_refuses_the_restore_until_state_is_renamed(old):
 
 def test_restores_in_the_same_second_keep_their_replaced_files_apart(old):
     file = old.back_up().file
-    assert old.restore(file).kept != old.restore(file).kept
+    assert old.restore(file).aside_folder != old.restore(file).aside_folder
 
 
 def test_folder_in_the_way_changes_nothing(old, new):
@@ -92,7 +94,7 @@ def test_running_program_records_nothing_during_a_restore_and_continues_after_it
     for action in (new.decide, new.back_up, new.journal.set_aside):
         with pytest.raises(JournalError, match="unfinished"):
             action()
-    assert new.restore(file).kept.parent == new.places.state
+    assert new.restore(file).aside_folder.parent == new.places.state
     new.decide()
     assert summarise(new.journal.path).holds
     assert len(new.journal.find(JournalEvent.TOKEN_REJECTED)) == 2

@@ -88,11 +88,11 @@ def test_records_are_restored_before_the_keys_with_one_code(keyed, new):
     assert CODE.reveal()[:5] not in b"".join(files_in(keyed.folder.parent).values())
 
     restore(new)
-    acts = [
+    events = [
         it.event
         for it in new.journal.find(JournalEvent.RECORDS_RESTORED, JournalEvent.KEY_RESTORED)
     ]
-    assert acts == [
+    assert events == [
         JournalEvent.RECORDS_RESTORED,
         JournalEvent.KEY_RESTORED,
         JournalEvent.KEY_RESTORED,
@@ -237,7 +237,7 @@ def test_new_code_outdates_the_backups_of_keys_that_are_left_out(keyed, new):
     restore_with_keys(new.places, lambda: new.now, records.file, OTHER_CODE)
     for journal in (keyed.journal, new.journal):
         assert keys_to_offer(store_of(keyed), journal) == {"ann": False, "bob": True}
-        assert "earlier recovery code" in str(last_backups(journal)["bob"].words)
+        assert "earlier recovery code" in str(last_backups(journal)["bob"].message)
         key_manager = KeyManager(store_of(keyed), journal)
         assert key_manager.deletion_warning("ann") is None
         assert "does not open the backup of bob" in str(key_manager.deletion_warning("bob"))
@@ -353,7 +353,7 @@ def test_killed_passphrase_change_outdates_the_backup_but_a_refused_one_does_not
         key_manager.change_passphrase("ann", secret(OTHER_PASSPHRASE), secret())
     texts = (
         gaps_of(keyed),
-        last_backups(keyed.journal)["ann"].words,
+        last_backups(keyed.journal)["ann"].message,
         key_manager.deletion_warning("ann"),
     )
     assert {"interrupted" in str(text) for text in texts} == {was_killed}

@@ -67,4 +67,4 @@ class BatchHarness:
         return None
 
     def statuses(self):
-        return [str(row.words) for row in self.summary.file_statuses]
+        return [str(row.message) for row in self.summary.file_statuses]

@@ -55,10 +55,10 @@ class ReviewHarness(CoordinatorHarness):
         return self.reviews.issue(self.flow, stored, password).ceremonies[-1]
 
     def add_replies(self, stored, *files):
-        return self.reviews.add_replies([stored], files, self.keeper.roster)
+        return self.reviews.add_replies([stored], files, self.roster_store.roster)
 
     def status(self, stored):
-        return review_status(self.store.find(stored.request), self.keeper.roster)
+        return review_status(self.store.find(stored.request), self.roster_store.roster)
 
     def approver(self, name):
         folder, box = self.new_folder(name), MemoryKeyring()

@@ -16,7 +16,7 @@ ANSWERED, TOLD, SAVED = "answered", "told", "saved"
 _FOLDER = tempfile.TemporaryDirectory()
 DESK = CoordinatorHarness(Path(_FOLDER.name))
 DESK.log_in()
-IDENT = DESK.ready().id
+CEREMONY_ID = DESK.ready().id
 
 
 def places(folder: Path) -> tuple[Path, Path, Path]:
@@ -35,8 +35,8 @@ def sign(folder, acknowledge):
         return given
 
     DESK.faults[Sign] = answer
-    stage = execute_ceremony(DESK.flow, IDENT).ceremonies[-1].stage
+    stage = execute_ceremony(DESK.flow, CEREMONY_ID).ceremonies[-1].stage
     acknowledge(TOLD)
-    save(stage.receipt.forms, OutputForm.RAW, out, DESK.journal, IDENT)
+    save(stage.receipt.forms, OutputForm.RAW, out, DESK.journal, CEREMONY_ID)
     acknowledge(SAVED)
-    DESK.flow.session.signature_store.saved(IDENT)
+    DESK.flow.session.signature_store.saved(CEREMONY_ID)

@@ -61,7 +61,7 @@ def test_each_file_in_batch_gets_its_own_token_and_signature(harness, tmp_path):
     output_folder = write_batch_files(tmp_path / "there")
     (output_folder / "b.json.sig.b64").touch()
     executions, store = harness.flow.session.state.ceremonies, SignatureStore(tmp_path / "made")
-    options = {"journal": harness.coordinator.journal, "made": store}
+    options = {"journal": harness.coordinator.journal, "signature_store": store}
     store.folder.mkdir()
     for execution in executions:
         store.place(execution.id).touch()
@@ -193,8 +193,8 @@ def test_read_chosen_file_returns_either_the_payload_or_the_read_error(tmp_path)
         read_chosen_file(folder / f"{name}.json", make) for name in ("good", "empty", "gone")
     )
     assert good.payload == make(of_bytes("good.json", b"good.json"))
-    assert (empty.payload, str(empty.trouble.detail)) == (None, "empty.json is empty.")
-    assert isinstance(gone.trouble, FileAccessError)
+    assert (empty.payload, str(empty.error.detail)) == (None, "empty.json is empty.")
+    assert isinstance(gone.error, FileAccessError)
     good.path.write_bytes(b"another")
     assert read_chosen_file(good.path, make, good.source) == good
 

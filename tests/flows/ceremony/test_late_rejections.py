@@ -35,7 +35,7 @@ from approver_gui.keys.signers import (
     as_typed,
     attributed_to_signer,
     unverified_cause,
-    unverified_words,
+    unverified_message,
 )
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.token_file import Approval
@@ -113,7 +113,7 @@ def test_warning_stays_open_if_the_approver_approves_a_later_token(coordinator, 
     later = coordinator.request()
     coordinator.approve(later, "user3")
     coordinator.flow.add(later.id, [("sheet.json", approved_sheet(later.sheet, "user3"))])
-    assert coordinator.reviews.rejections.standing(executed.sheet) == ()
+    assert coordinator.reviews.rejections.active_rejections(executed.sheet) == ()
     assert states(coordinator) == [("user3", None)]
 
 
@@ -160,7 +160,7 @@ def test_overridden_unverified_rejection_does_not_return_with_a_newer_roster(
     coordinator, typed
 ):
     members = tuple(user for user in a_roster().members if user.username != "user3")
-    coordinator.keeper.roster = replace(a_roster(), members=members)
+    coordinator.roster_store.roster = replace(a_roster(), members=members)
     log_in_again(coordinator)
     stored, store = coordinator.create(), coordinator.reviews.rejections
     coordinator.add_replies(stored, rejection_of(stored.request, typed, "user3"))
@@ -168,7 +168,7 @@ def test_overridden_unverified_rejection_does_not_return_with_a_newer_roster(
     execute_ceremony(coordinator.flow, ceremony.id, "I asked")
     check_again(store, a_roster())
     assert len(coordinator.journal.find(JournalEvent.REJECTION_ADDED)) == 1
-    assert (states(coordinator), store.standing(stored.sheet)) == ([], ())
+    assert (states(coordinator), store.active_rejections(stored.sheet)) == ([], ())
 
 
 def test_two_honest_operations_raise_no_alarm(coordinator, executed, tmp_path):
@@ -241,7 +241,7 @@ def test_late_rejection_names_its_user_operation_and_reasons(coordinator, execut
     (late,) = late_rejections(journal)
     op_id, unsure = late.operation_id, replace(late, is_executed=False)
     assert op_id == coordinator.reviews.rejections.index.operation_id_of(late.ceremony)
-    assert [str(it) for it in (late.words(), unsure.words(), late.advice())] == [
+    assert [str(it) for it in (late.message(), unsure.message(), late.advice())] == [
         f"user3 rejected operation {op_id}, which has been executed: wrong account",
         f"user3 rejected operation {op_id}, which may have been executed: wrong account",
         "Do not use the result until you have talked to this approver.",
@@ -286,7 +286,7 @@ def test_rejection_is_unverified_if_the_roster_cannot_be_loaded(coordinator, dri
     assert folders.scan([drive], [], coordinator.clock())
     folders.record(load_roster)
     (late,) = late_rejections(coordinator.journal)
-    assert (str(late_status([late])), str(late.words())) == (
+    assert (str(late_status([late])), str(late.message())) == (
         "Late rejection that cannot be verified",
         f"A rejection in the name of user3 arrived too late for operation {late.operation_id},"
         " and cannot be verified: wrong account",
@@ -351,7 +351,7 @@ def test_rejection_belongs_to_its_key_and_to_its_name_only_if_the_file_is_lost(c
     assert [is_made_by(file, [user]) for user in users] == [True, False, False, False]
     assert [is_in_roster(file, [user]) for user in users] == [True, True, False, False]
     assert [
-        str(unverified_words(renamed, unverified_cause([it]))) for it in (other, keyless)
+        str(unverified_message(renamed, unverified_cause([it]))) for it in (other, keyless)
     ] == [
         f"A rejection in the name of Carol cannot be verified. {cause} Its reason: wrong"
         " account"

@@ -18,7 +18,7 @@ from approver_gui.flows.ceremony.loose_signatures import (
     split_loose,
     without_guesses,
 )
-from approver_gui.flows.ceremony.returned_files import Delivery, ReturnedFile, add_returned
+from approver_gui.flows.ceremony.reply_delivery import Delivery, ReturnedFile, add_returned
 from approver_gui.flows.exchange.parsed_files import ParsedFile
 from approver_gui.flows.exchange.watched_folder import FileKinds, WatchedFolder
 from approver_gui.keys.roster import Roster, RosterUser
@@ -190,7 +190,7 @@ def test_stray_binary_file_changes_nothing_whatever_its_first_bytes(tmp_path, si
         (folder / f"{start.hex()}.bin").write_bytes(data)
     watched = WatchedFolder(folder, FileKinds.TOKENS)
 
-    files = [ReturnedFile(*file, ceremony.id) for file in watched.look(read_all=True)]
+    files = [ReturnedFile(*file, ceremony.id) for file in watched.scan(read_all=True)]
 
     assert watched.watch.unread == ()
     assert add_returned(coordinator.flow, files) == Delivery()

@@ -28,7 +28,7 @@ def warnings_of(token) -> dict[str, Verdict]:
 
 
 def result_of(coordinator, operation) -> str:
-    return str(coordinator.flow.run(operation).runs[-1].stage.receipt.words)
+    return str(coordinator.flow.run(operation).runs[-1].stage.receipt.message)
 
 
 def new_password():

@@ -62,7 +62,7 @@ def test_tokens_of_a_request_are_numbered_and_parts_share_a_number(feeder):
 
 
 @pytest.mark.parametrize(
-    ("act", "label"),
+    ("event", "label"),
     [
         (JournalEvent.FILES_ADDED, ("11111111", 2)),
         (JournalEvent.EXECUTION_BEGUN, ("11111111", 2)),
@@ -73,14 +73,14 @@ def test_tokens_of_a_request_are_numbered_and_parts_share_a_number(feeder):
     ],
 )
 def test_content_without_a_request_gets_a_new_id_if_it_may_have_been_executed(
-    feeder, act, label
+    feeder, event, label
 ):
-    feeder.add(act, ceremony=issue(feeder, "1"))
+    feeder.add(event, ceremony=issue(feeder, "1"))
     second = issue(feeder, "2")
     assert labels(feeder) == [("11111111", 1), label]
     assert feeder.summary.operation_id_of(second) == label[0]
     tokens = feeder.summary.record("content").tokens
-    assert [it.is_executed for it in tokens] == [act == JournalEvent.EXECUTION_DONE, False]
+    assert [it.is_executed for it in tokens] == [event == JournalEvent.EXECUTION_DONE, False]
 
 
 def test_ceremony_without_a_token_has_the_id_of_its_request(feeder):
@@ -121,8 +121,8 @@ def reject(feeder, name="r1", **facts):
     feeder.add(JournalEvent.REJECTION_ADDED, rejection=name, **facts)
 
 
-def standing(feeder, *ceremony):
-    return [it.id for it in feeder.summary.record("content").standing(*ceremony)]
+def active_rejections(feeder, *ceremony):
+    return [it.id for it in feeder.summary.record("content").active_rejections(*ceremony)]
 
 
 def test_each_rejection_is_recorded_once_with_its_request_or_token(feeder):
@@ -145,10 +145,10 @@ def test_rejection_ends_only_if_its_user_approves_the_sheet_of_a_later_token(fee
         JournalEvent.FILES_ADDED, ceremony=later, approvers=("ann",), token_only=("ANN",)
     )
     feeder.add(JournalEvent.EXECUTION_BEGUN, ceremony=later, approvers=("ann",))
-    assert standing(feeder) == ["r1"]
+    assert active_rejections(feeder) == ["r1"]
     first = feeder.add(JournalEvent.FILES_ADDED, ceremony=later, approvers=("ANN",))
     feeder.add(JournalEvent.FILES_ADDED, ceremony=later, approvers=("ANN",))
-    assert standing(feeder) == []
+    assert active_rejections(feeder) == []
     assert feeder.summary.record("content").rejections[0].approved == first
 
 
@@ -157,7 +157,7 @@ def test_override_ends_a_rejection_only_for_tokens_issued_after_the_execution(fe
     reject(feeder)
     reject(feeder, "r2")
     feeder.add(JournalEvent.EXECUTION_BEGUN, ceremony=first, overridden=("r1",))
-    assert standing(feeder) == ["r1", "r2"]
+    assert active_rejections(feeder) == ["r1", "r2"]
     feeder.add(JournalEvent.EXECUTION_DONE, ceremony=first)
-    assert standing(feeder) == standing(feeder, issue(feeder, "3")) == ["r2"]
-    assert standing(feeder, second) == ["r1", "r2"]
+    assert active_rejections(feeder) == active_rejections(feeder, issue(feeder, "3")) == ["r2"]
+    assert active_rejections(feeder, second) == ["r1", "r2"]

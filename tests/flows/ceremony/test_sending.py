@@ -82,7 +82,7 @@ def test_deleted_approver_is_named_if_the_refusal_used_up_the_token(coordinator)
     ceremony = coordinator.ready()
     delete(coordinator, "user2")
     coordinator.faults[ListTokens] = alter_response(lambda _tokens: ())
-    assert str(coordinator.execute(ceremony).words).startswith(DELETED)
+    assert str(coordinator.execute(ceremony).message).startswith(DELETED)
 
 
 def test_deleted_approver_is_named_if_an_executor_refuses_first(coordinator):

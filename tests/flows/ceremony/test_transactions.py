@@ -13,7 +13,7 @@ from approver_gui.flows.ceremony.final_check import final_check
 from approver_gui.flows.ceremony.model import TokenUnusable, VoidReason
 from approver_gui.flows.ceremony.operations.payload import of_bytes, read_source
 from approver_gui.flows.ceremony.rejections.objections import rejected_by
-from approver_gui.flows.ceremony.returned_files import ReturnedFile, add_returned
+from approver_gui.flows.ceremony.reply_delivery import ReturnedFile, add_returned
 from approver_gui.flows.ceremony.transactions import (
     finished_transaction,
     padded_signature,
@@ -59,7 +59,7 @@ class TransactionHarness(BatchHarness):
     def save(self):
         ceremonies, journal = self.flow.session.state.ceremonies, self.coordinator.journal
         self.batch = save_transaction(
-            self.batch, ceremonies, self.out, journal=journal, made=None
+            self.batch, ceremonies, self.out, journal=journal, signature_store=None
         )
         return sorted(path.name for path in self.out.iterdir())
 

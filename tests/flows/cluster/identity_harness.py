@@ -38,7 +38,7 @@ class IdentityHarness(CoordinatorHarness):
                 self._connect,
                 self.recognition.journal,
                 self.clock,
-                self.recognition.keeper,
+                self.recognition.roster_file,
                 self.recognition,
             )
         )
@@ -50,9 +50,11 @@ class IdentityHarness(CoordinatorHarness):
         return self.log_in()
 
     def trust(self, *names: str) -> None:
-        roster = self.recognition.keeper.load()
+        roster = self.recognition.roster_file.load()
         known = {
             member.user_id: member for member in a_roster().members if member.username in names
         }
         members = {member.user_id: member for member in roster.members} | known
-        self.recognition.keeper.save(replace(roster, members=tuple(members.values())), known)
+        self.recognition.roster_file.save(
+            replace(roster, members=tuple(members.values())), known
+        )

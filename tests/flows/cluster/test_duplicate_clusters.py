@@ -72,7 +72,7 @@ def test_cluster_has_one_record_whether_it_is_first_seen_with_or_without_identit
 ):
     for reported in (ClusterIdentity(), identity)[::order]:
         recognition.known_clusters.meet(Embedded(tmp_path / "a.cluster"), reported, NOW)
-    (cluster,) = recognition.known_clusters.faces()
+    (cluster,) = recognition.known_clusters.all()
     assert (cluster.name, cluster.cluster_id, cluster.hsms) == ("a", CLUSTER_ID, identity.hsms)
 
 
@@ -106,13 +106,13 @@ def test_duplicates_are_merged_without_loss(recognition, tmp_path):
 
     cluster = recognition.approach(connection)
 
-    assert recognition.known_clusters.faces() == (cluster,)
+    assert recognition.known_clusters.all() == (cluster,)
     assert (cluster.name, cluster.colour, cluster.purpose) == ("Training", "teal", "test")
-    assert cluster.idents == {anonymous.id, identified.id}
+    assert cluster.journal_ids == {anonymous.id, identified.id}
     assert {key.reference for key in cluster.keys} == {"0x1", "0x2"}
-    users = [(user.person, user.key) for user in recognition.keeper.load().members]
+    users = [(user.person, user.key) for user in recognition.roster_file.load().members]
     assert users == [("Ada", KEY), ("Bo", OTHER_KEY), ("Cy", None)]
-    (backup,) = recognition.keeper.path.parent.glob("*.merged-*")
+    (backup,) = recognition.roster_file.path.parent.glob("*.merged-*")
     assert backup.read_bytes() == old_roster
     journal = examine(recognition.journal.path)
     assert journal.holds
@@ -125,8 +125,8 @@ def test_merging_duplicate_clusters_keeps_the_roster_if_only_the_identified_one_
 ):
     _, identified = store_duplicates(recognition, create_cluster(tmp_path / "a.cluster"))
     roster = store_roster(recognition.roster_of(identified), RosterUser("user1", key=KEY))
-    assert recognition.turn_to().name == "a"
-    assert recognition.keeper.path.read_bytes() == roster
+    assert recognition.select().name == "a"
+    assert recognition.roster_file.path.read_bytes() == roster
 
 
 @pytest.mark.parametrize("reason", ["re-created file", "two matches", "damaged roster"])
@@ -142,6 +142,6 @@ def test_records_are_unchanged_if_they_cannot_be_merged_safely(recognition, tmp_
     if reason == "damaged roster":
         store_roster(recognition.roster_of(anonymous))
         recognition.roster_of(anonymous).write_bytes(b"noise")
-    before = recognition.known_clusters.faces()
+    before = recognition.known_clusters.all()
     assert recognition.approach(connection) == identified
-    assert recognition.known_clusters.faces() == before
+    assert recognition.known_clusters.all() == before

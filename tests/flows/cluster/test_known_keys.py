@@ -7,7 +7,7 @@ from datetime import timedelta
 
 import pytest
 
-from approver_gui.files import locked
+from approver_gui.filesystem import locked
 from approver_gui.flows.cluster.cluster_state import ClusterState
 from approver_gui.flows.cluster.known_keys import (
     KeyListing,
@@ -192,8 +192,10 @@ def store(tmp_path, journal):
     return KnownKeysStore(tmp_path / "data" / "keys.json", journal, frozenset({"ours", "old"}))
 
 
-def note(journal, number=1, act=GENERATED, **changed):
-    journal.record(act, **{**FACTS, "key": f"0x00{number}", "label": f"key{number}", **changed})
+def note(journal, number=1, event=GENERATED, **changed):
+    journal.record(
+        event, **{**FACTS, "key": f"0x00{number}", "label": f"key{number}", **changed}
+    )
 
 
 def test_update_starts_from_the_journal_and_then_from_the_file(store, journal):
@@ -277,7 +279,7 @@ def test_record_is_rebuilt_from_executed_operations_only(store, tmp_path):
 
 
 @pytest.mark.parametrize(
-    ("act", "facts", "expected"),
+    ("event", "facts", "expected"),
     [
         (JournalEvent.SESSION_OPENED, {}, 0),
         (JournalEvent.SESSION_OPENED, {"admin_quorum": 3}, 3),
@@ -289,8 +291,8 @@ def test_record_is_rebuilt_from_executed_operations_only(store, tmp_path):
     ],
 )
 def test_admin_quorum_is_the_last_value_of_the_last_session(
-    store, journal, act, facts, expected
+    store, journal, event, facts, expected
 ):
     journal.record(JournalEvent.SESSION_OPENED, cluster="ours", admin_quorum=4)
-    journal.record(act, **{"cluster": "ours", **facts})
+    journal.record(event, **{"cluster": "ours", **facts})
     assert store.highest_quorum() == expected

@@ -29,9 +29,11 @@ class Team(IdentityHarness):
 
     def __init__(self, folder) -> None:
         super().__init__(folder)
-        self.ident = self.reach("AB").known_cluster.id
+        self.record_id = self.reach("AB").known_cluster.id
         self.trust("user1", "user2", "user3")
-        policies = PolicyEditor(self.recognition.keeper, self.recognition.journal, self.clock)
+        policies = PolicyEditor(
+            self.recognition.roster_file, self.recognition.journal, self.clock
+        )
         policies.create_first(WantedPolicy(Policy(rejection_blocks=True), "user1"))
         self.first_sheet = self.request().sheet.sheet
 
@@ -58,11 +60,11 @@ class Team(IdentityHarness):
         self.cluster.state = replace(self.cluster.state, accounts=accounts)
 
     def is_same(self, state) -> bool:
-        return (state.known_cluster.id, state.roster.policy_number) == (self.ident, 1)
+        return (state.known_cluster.id, state.roster.policy_number) == (self.record_id, 1)
 
     @property
     def stored_hsms(self):
-        return [sorted(cluster.hsms) for cluster in self.recognition.known_clusters.faces()]
+        return [sorted(cluster.hsms) for cluster in self.recognition.known_clusters.all()]
 
 
 @pytest.fixture
@@ -134,7 +136,7 @@ def test_admin_can_confirm_a_new_hsm_after_another_computer_changed_the_users(te
 def test_twin_on_another_connection_gets_its_own_record_and_both_stay_usable(team):
     team.become_twin()
     twin = team.reach("AX", way=OTHER_WAY)
-    assert (twin.known_cluster.id != team.ident, twin.roster.policy_number) == (True, 0)
+    assert (twin.known_cluster.id != team.record_id, twin.roster.policy_number) == (True, 0)
     assert team.reach("AX", "admin", OTHER_WAY).known_cluster.id == twin.known_cluster.id
     assert team.is_same(team.reach("AB", "admin"))
     with pytest.raises(OtherClusterError):

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from approver_gui.errors import ApproverError, FileAccessError, JournalError, RefusedError
-from approver_gui.flows.cluster.roster_keeper import (
+from approver_gui.flows.cluster.roster_file import (
     PolicyMemory,
     RosterFile,
     SeenPolicy,
@@ -33,7 +33,7 @@ from tests.tokens.policies import NAMES, PAYMENTS, STRICT, terms
 
 OTHER = SheetCluster("Other", "cluster-other", ("9.9",))
 THREE = Policy(needed=3)
-IDENTS = tuple(f"crypto-user/{name}" for name in NAMES)
+USER_IDS = tuple(f"crypto-user/{name}" for name in NAMES)
 
 
 def user(name, key=None, **fields) -> RosterUser:
@@ -77,8 +77,8 @@ def seen(roster, **more) -> dict:
     }
 
 
-def facts_of(env, act) -> list[dict]:
-    return [dict(entry.facts) for entry in env.journal.find(act)]
+def facts_of(env, event) -> list[dict]:
+    return [dict(entry.facts) for entry in env.journal.find(event)]
 
 
 def refusal(action, *arguments, kind=RefusedError, **options) -> str:
@@ -123,11 +123,11 @@ NEW_FORMAT = {"terms_sha256": "terms", **OURS}
     ],
 )
 def test_latest_policy_follows_successors_and_resets(env, memory, entries, expected):
-    for at, (act, number, facts) in enumerate(entries):
-        env.journal.record(act, rules_number=number, rules_sha256=f"digest{at}", **facts)
+    for at, (event, number, facts) in enumerate(entries):
+        env.journal.record(event, rules_number=number, rules_sha256=f"digest{at}", **facts)
     last = None
     if expected is not None:
-        _act, number, facts = entries[expected]
+        _event, number, facts = entries[expected]
         last = SeenPolicy(number, f"digest{expected}", NOW, facts.get("terms_sha256", ""))
     assert memory.last(PAYMENTS) == last
 
@@ -333,8 +333,8 @@ def test_saving_records_every_difference_and_keeps_both_versions(env):
     new = Roster((*old.members[:1], user("user2", "new", proven_at=NOW), user("new", "user2")))
     env.path.parent.mkdir()
     env.path.write_bytes(dump(old))
-    assert env.keeper.load() == old
-    env.keeper.save(new, ["crypto-user/user2", "crypto-user/new", "crypto-user/user1"])
+    assert env.roster_store.load() == old
+    env.roster_store.save(new, ["crypto-user/user2", "crypto-user/new", "crypto-user/user1"])
     facts = {
         "users": 3,
         "changes": (
@@ -357,9 +357,11 @@ def test_saving_records_every_difference_and_keeps_both_versions(env):
             ("user3", marks["user3"], ""),
         )
     ]
-    kept = {path.name: path.read_bytes() for path in env.folder.glob("data/rosters/earlier/*")}
-    assert kept == {f"{hex_of(it)}.json": dump(it) for it in (old, new)}
-    env.keeper.save(old, IDENTS)  # The keeper need not load its own file again.
+    stored = {
+        path.name: path.read_bytes() for path in env.folder.glob("data/rosters/earlier/*")
+    }
+    assert stored == {f"{hex_of(it)}.json": dump(it) for it in (old, new)}
+    env.roster_store.save(old, USER_IDS)  # The keeper need not load its own file again.
     assert env.path.read_bytes() == dump(old)
 
 
@@ -383,19 +385,19 @@ def test_earlier_version_is_rewritten_only_if_it_is_damaged(tmp_path):
 def test_unreadable_or_changed_file_is_named_in_the_error(env):
     env.path.parent.mkdir()
     env.path.write_bytes(dump(version(0)))
-    assert refusal(env.keeper.save, Roster()) == (
+    assert refusal(env.roster_store.save, Roster()) == (
         f"The roster has changed in the meantime: {env.path} was modified after it was read."
         " Reload the roster, check what changed, and repeat your change."
     )
     env.path.write_text('{"user1": "user1.pem"}')
-    assert refusal(env.keeper.load, kind=RosterError) == (
+    assert refusal(env.roster_store.load, kind=RosterError) == (
         f"Cannot use this roster: {env.path} is only a list of keys, not a complete roster."
         " Move the file to another folder and import it from there."
     )
 
 
 def test_first_roster_can_be_saved_without_loading(env):
-    env.keeper.save(version(1), IDENTS)
+    env.roster_store.save(version(1), USER_IDS)
     assert facts_of(env, SEEN) == [seen(version(1), old_sha256="")]
 
 
@@ -417,7 +419,9 @@ def test_key_list_sets_the_key_of_every_user_with_that_name(env):
     )
     key = key_of("user1").public
     (env.folder / "a.pem").write_bytes(key.pem())
-    members = env.keeper.review(env.write_file(b'{"ann": "a.pem", "bob": "a.pem"}')).new.members
+    members = env.roster_store.review(
+        env.write_file(b'{"ann": "a.pem", "bob": "a.pem"}')
+    ).new.members
     assert [(it.user_id, it.key) for it in members] == [
         *(("admin/ann", key), ("crypto-user/ann", key), ("/bob", key)),
         ("crypto-user/new", key_of("new").public),
@@ -428,18 +432,22 @@ def test_import_keeps_only_local_proofs_of_the_same_key(env):
     keyless = RosterUser("user3", "crypto-user", proven_at=NOW)
     env.keep(Roster((user("user1", proven_at=NOW), user("user2", proven_at=NOW), keyless)))
     path = env.write_file(Roster((user("user1"), user("user2", "new", proven_at=NOW), keyless)))
-    assert [it.proven_at for it in env.keeper.review(path).new.members] == [NOW, None, None]
+    assert [it.proven_at for it in env.roster_store.review(path).new.members] == [
+        NOW,
+        None,
+        None,
+    ]
 
 
 def test_missing_file_and_a_restored_copy_are_refused(env):
-    env.keeper.cluster = PAYMENTS
+    env.roster_store.cluster = PAYMENTS
     env.keep(version(2))
     env.path.unlink()
-    assert "is missing (P7)" in refusal(env.keeper.load)
+    assert "is missing (P7)" in refusal(env.roster_store.load)
     env.path.write_bytes(dump(version(0)))
-    assert "(P7)" in refusal(env.keeper.load)
-    assert "(P7)" in refusal(env.keeper.export, env.folder / "out.json")
-    assert env.keeper.stored() == env.another_keeper().load() == version(0)
+    assert "(P7)" in refusal(env.roster_store.load)
+    assert "(P7)" in refusal(env.roster_store.export, env.folder / "out.json")
+    assert env.roster_store.stored() == env.another_roster_file().load() == version(0)
 
 
 @pytest.mark.parametrize(
@@ -454,35 +462,35 @@ def test_missing_file_and_a_restored_copy_are_refused(env):
     ],
 )
 def test_policy_is_checked_on_review_and_on_saving(env, cluster, old, new, code):
-    env.keeper.cluster = cluster
+    env.roster_store.cluster = cluster
     env.keep(old())
     if code:
-        assert code in refusal(env.keeper.review, env.write_file(new()))
-        assert code in refusal(env.keeper.save, new())
+        assert code in refusal(env.roster_store.review, env.write_file(new()))
+        assert code in refusal(env.roster_store.save, new())
     else:
-        env.keeper.save(new())
-    assert env.keeper.stored() == (old() if code else new())
+        env.roster_store.save(new())
+    assert env.roster_store.stored() == (old() if code else new())
 
 
 def test_successor_is_saved_if_only_the_stored_roster_has_the_terms(env):
     env.keep(version(2))
     env.journal.set_aside()
     env.journal.record(SEEN, **policy_facts(version(2).steps[-1]))
-    env.keeper.save(with_last_steps(version(3)))
+    env.roster_store.save(with_last_steps(version(3)))
     assert facts_of(env, SEEN)[2:] == [seen(version(3), old_sha256=digest(version(2)))]
 
 
 def test_saved_policy_continues_the_history_of_the_known_cluster(env):
     env.journal.record(SEEN, **seen(version(1), cluster="", hsms=("new",)))
-    env.keeper.cluster = replace(PAYMENTS, hsms=("new",))
-    env.keeper.save(version(2), IDENTS)
+    env.roster_store.cluster = replace(PAYMENTS, hsms=("new",))
+    env.roster_store.save(version(2), USER_IDS)
     assert facts_of(env, SEEN)[1:] == [seen(version(2), old_sha256=digest(version(1)))]
 
 
 def reset(env, roster) -> Path:
     path = env.write_file(roster)
-    proposed = env.keeper.review(path, resets_policy=True)
-    assert env.keeper.reset_policy(proposed, IDENTS, path, "Keys lost") == roster
+    proposed = env.roster_store.review(path, resets_policy=True)
+    assert env.roster_store.reset_policy(proposed, USER_IDS, path, "Keys lost") == roster
     return path
 
 
@@ -497,26 +505,28 @@ def reset(env, roster) -> Path:
 )
 def test_reset_starts_the_history_again_and_records_why(env, cluster, roster, facts):
     env.keep(version(3))
-    env.keeper.cluster = cluster
+    env.roster_store.cluster = cluster
     path = reset(env, roster())
     assert facts_of(env, RESET) == [seen(roster(), reason="Keys lost", **facts)]
     assert [it["file"] for it in facts_of(env, JournalEvent.ROSTER_IMPORTED)] == [str(path)]
-    assert env.keeper.load() == roster()
+    assert env.roster_store.load() == roster()
 
 
 def test_reset_can_remove_the_history_and_needs_new_keys_to_be_confirmed(env, memory):
-    env.keeper.cluster = PAYMENTS
+    env.roster_store.cluster = PAYMENTS
     env.keep(version(2))
-    reset(env, version(0).with_key(IDENTS[0], key_of("new").public))
+    reset(env, version(0).with_key(USER_IDS[0], key_of("new").public))
     assert facts_of(env, RESET) == [{**OURS, "hsms": PAYMENTS.hsms, "reason": "Keys lost"}]
     assert memory.last(PAYMENTS) is None
 
 
 def test_reset_refuses_the_roster_of_another_cluster(env):
-    proposed = env.keeper.review(path := env.write_file(fork(OTHER)), resets_policy=True)
-    env.keeper.cluster = PAYMENTS
-    assert refusal(env.keeper.review, path, resets_policy=True) == FOREIGN
-    assert refusal(env.keeper.reset_policy, proposed, IDENTS, path, "Keys lost") == FOREIGN
+    proposed = env.roster_store.review(path := env.write_file(fork(OTHER)), resets_policy=True)
+    env.roster_store.cluster = PAYMENTS
+    assert refusal(env.roster_store.review, path, resets_policy=True) == FOREIGN
+    assert (
+        refusal(env.roster_store.reset_policy, proposed, USER_IDS, path, "Keys lost") == FOREIGN
+    )
     assert facts_of(env, RESET) == []
 
 
@@ -532,8 +542,8 @@ def test_reset_refuses_the_roster_of_another_cluster(env):
     ],
 )
 def test_only_roster_belongs_to_the_cluster_of_the_last_policy(env, entries, is_refused):
-    for act, cluster, rules in entries:
-        env.journal.record(act, rules_number=len(rules), rules_sha256=rules, **cluster)
+    for event, cluster, rules in entries:
+        env.journal.record(event, rules_number=len(rules), rules_sha256=rules, **cluster)
     path = env.write_file(fork(OTHER))
     only = RosterFile(path, env.journal, is_only=True)
     if is_refused:
@@ -545,10 +555,10 @@ def test_only_roster_belongs_to_the_cluster_of_the_last_policy(env, entries, is_
 
 def test_import_and_export_are_recorded_with_their_files(env):
     path, out = env.write_file(version(0)), env.folder / "out.json"
-    assert env.keeper.take(env.keeper.review(path), IDENTS, path) == version(0)
+    assert env.roster_store.take(env.roster_store.review(path), USER_IDS, path) == version(0)
     (imported,) = facts_of(env, JournalEvent.ROSTER_IMPORTED)
     assert (imported["file"], imported["old_sha256"]) == (str(path), "")
-    env.keeper.export(out)
+    env.roster_store.export(out)
     assert facts_of(env, JournalEvent.ROSTER_EXPORTED) == [
         {"file": str(out), "sha256": hex_of(version(0))}
     ]

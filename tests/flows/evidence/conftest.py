@@ -20,13 +20,13 @@ def year_home(tmp_path_factory):
     home.clock.move(seconds=1)
     rejected = home.create(home.payment(9000, "a;=1+1.csv"))
     home.reviews.add_replies(
-        [rejected], [rejection_of(rejected.request, "user2")], home.keeper.load()
+        [rejected], [rejection_of(rejected.request, "user2")], home.roster_store.load()
     )
     ids += [rejected.id, home.sign(200, "user2", "user3", meanwhile=home.journal.set_aside)]
     home.reviews.withdraw([rejected])
     home.change_policy(Policy(needed=2, requires_sheet=True), "user1", "user2")
-    roster = home.keeper.load()
-    home.keeper.save(
+    roster = home.roster_store.load()
+    home.roster_store.save(
         replace(roster, members=tuple(it for it in roster.members if it.username != "user3"))
     )
     home.flow.reload_roster()

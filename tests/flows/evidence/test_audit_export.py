@@ -210,9 +210,9 @@ def test_receipt_verify_with_the_stored_roster_uses_that_of_the_execution(
     ended = coordinator.run(
         "receipt", "verify", receipt, "--roster", shutil.copy(stored, coordinator.home.parent)
     )
-    kept = ended.err.partition("Try --roster ")[2].strip()
+    stored_path = ended.err.partition("Try --roster ")[2].strip()
     assert ended.code == REFUSED
-    assert coordinator.run("receipt", "verify", receipt, "--roster", kept).code == DONE
+    assert coordinator.run("receipt", "verify", receipt, "--roster", stored_path).code == DONE
     shutil.rmtree(stored.with_name("earlier"))
     ended = coordinator.run("receipt", "verify", receipt, "--roster", stored)
     assert (ended.code, "no longer stored" in ended.err) == (REFUSED, True)
@@ -230,7 +230,7 @@ def test_earlier_roster_is_not_used_for_another_sheet_with_the_same_token(
 
 def test_roster_from_an_earlier_release_is_kept_when_it_is_replaced(tmp_path):
     home = StoringCoordinator(tmp_path / "home")
-    ceremony_id, before = home.sign(1, "user1", "user3"), home.keeper.path.read_bytes()
+    ceremony_id, before = home.sign(1, "user1", "user3"), home.roster_store.path.read_bytes()
     shutil.rmtree(home.places.rosters_folder / "earlier")
     home.change_policy(Policy(needed=2))
     assert RosterHistory(home.places).of_ceremony(ceremony_id).data == before
@@ -330,7 +330,7 @@ def test_late_rejection_is_in_the_export_and_the_report_command(tmp_path, export
     home.flow.add(ceremony.id, [("s.json", approved_sheet(ceremony.sheet, "user1", "user2"))])
     home.execute(ceremony)
     home.reviews.add_replies(
-        [stored], [rejection_of(stored.request, "user3")], home.keeper.load()
+        [stored], [rejection_of(stored.request, "user3")], home.roster_store.load()
     )
     close_late_rejections(home.journal, late_rejections(home.journal), "Payment recalled")
     console = Console(home.folder)

@@ -45,8 +45,8 @@ class Home:
         for needed in earlier:
             (self.earlier / f"{digest(needed)}.json").write_bytes(data(needed))
 
-    def change(self, old, new, act=JournalEvent.ROSTER_CHANGED, **facts):
-        self.record(act, old_sha256=digest(old), sha256=digest(new), **facts)
+    def change(self, old, new, event=JournalEvent.ROSTER_CHANGED, **facts):
+        self.record(event, old_sha256=digest(old), sha256=digest(new), **facts)
 
     def execute(self, ceremony_id="c1", **facts):
         self.record(JournalEvent.EXECUTION_BEGUN, ceremony=ceremony_id, **facts)
@@ -105,7 +105,7 @@ def test_other_roster_is_not_used_in_place_of_a_missing_or_damaged_one(home, con
     home.execute(roster_sha256=wanted)
     past = home.find(receipt=a_receipt())
     assert past == PastRoster(home.places.roster_file, None, b"", True)
-    assert "is no longer stored, so the current one was used" in str(past.words())
+    assert "is no longer stored, so the current one was used" in str(past.message())
 
 
 def test_each_cluster_has_its_own_roster_under_any_of_its_ids(home, tmp_path):
@@ -128,14 +128,14 @@ def test_unrecorded_roster_is_the_oldest_stored_one_that_verifies_the_receipt(ho
     home.store(STRICT, LOOSE, FITTING, STRICTER)
     home.execute()
     home.record(JournalEvent.ROSTER_CHANGED, old_sha256="0" * 64, sha256=digest(STRICTER))
-    act = (
+    event = (
         JournalEvent.EXECUTION_BEGUN if fact == "roster_sha256" else JournalEvent.ROSTER_CHANGED
     )
-    home.record(act, **{fact: digest(FITTING)})
+    home.record(event, **{fact: digest(FITTING)})
     home.change(LOOSE, STRICT)
     past = home.find(receipt=a_receipt())
     assert past == home.past(FITTING, is_recorded=False)
-    assert str(past.words()).endswith(f"roster of its cluster (SHA-256 {digest(FITTING)}).")
+    assert str(past.message()).endswith(f"roster of its cluster (SHA-256 {digest(FITTING)}).")
     missing = PastRoster(home.places.roster_file)
     assert home.find() == home.find(receipt=replace(a_receipt(), signature=b"0")) == missing
 
@@ -146,7 +146,7 @@ def test_roster_before_the_first_change_counts_as_recorded_if_it_verifies_the_re
     home.change(FITTING, LOOSE)
     past = home.find(receipt=a_receipt())
     assert past == home.past(FITTING)
-    assert str(past.words()).endswith(f"at the execution (SHA-256 {digest(FITTING)}).")
+    assert str(past.message()).endswith(f"at the execution (SHA-256 {digest(FITTING)}).")
 
 
 def test_recorded_roster_is_used_even_if_only_another_one_verifies_the_receipt(home):

@@ -11,7 +11,7 @@ import pytest
 from approver_gui.flows.evidence.audit_export import export_period
 from approver_gui.flows.evidence.history import settle
 from approver_gui.flows.evidence.period import ExportPeriod
-from approver_gui.flows.files import spreadsheet
+from approver_gui.flows.user_files import spreadsheet
 from approver_gui.journal import JournalEvent
 from approver_gui.settings import AppFolders
 from tests.cli.codes import DONE, FILE, REFUSED
@@ -180,7 +180,7 @@ def test_operations_that_cross_midnight_are_in_the_period_of_their_decision(home
     stored = home.create(home.payment(2))
     home.sign(1, "user1", "user3", meanwhile=lambda: home.clock.move(seconds=20))
     rejection = rejection_of(stored.request, "user2")
-    home.reviews.add_replies([stored], [rejection], home.keeper.load())
+    home.reviews.add_replies([stored], [rejection], home.roster_store.load())
     home.clock.move(seconds=DAY)
     home.reviews.withdraw([stored])
     for day, rows, mentions in ((0, 0, 2), (1, 2, 0), (2, 0, 1)):

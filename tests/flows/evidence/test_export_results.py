@@ -83,9 +83,9 @@ class DatedHome(RecordsHome):
             :12
         ]
 
-    def add(self, day, act=JournalEvent.TOKEN_OPENED, **facts):
+    def add(self, day, event=JournalEvent.TOKEN_OPENED, **facts):
         self.now = at(day)
-        return self.journal.record(act, **facts)
+        return self.journal.record(event, **facts)
 
     def archive(self, day):
         self.now = at(day)
@@ -112,7 +112,7 @@ def damage(path, *lines):
     for line in lines:
         content[line - 1] = content[line - 1].replace(b'"at":"2', b'"at":"1')
     path.write_bytes(b"\n".join(content))
-    why = summarise(path, lambda _entry: None).breaks[0].words
+    why = summarise(path, lambda _entry: None).breaks[0].message
     return f"The journal {path.name} fails verification at line {lines[0]}. {why}"
 
 
@@ -148,7 +148,7 @@ def test_coverage_file_and_notes_state_both_uncovered_ends(home):
     paragraphs = [" ".join(it.split()) for it in readme.split("\n\n")]
     assert paragraphs[:6] == [
         "Approver GUI: operations from 2026-03-01 to 2026-03-02 (UTC)",
-        str(result.coverage.words()),
+        str(result.coverage.message()),
         "Missing or damaged at the time of the export:",
         *texts(result.notes),
     ]
@@ -179,7 +179,7 @@ def test_covered_span_includes_both_ends(tmp_path, exported_at, span, reasons):
 
 def test_coverage_without_an_export_time_ends_with_the_journal(home):
     home.add(3)
-    words = (
+    message = (
         "The journal ends at {time}, and the export does not record when it was made. Any later"
         " operations are missing."
     )
@@ -189,18 +189,18 @@ def test_coverage_without_an_export_time_ends_with_the_journal(home):
         "exported_at": None,
         "from": utc(at(2, 0)),
         "until": utc(at(3)),
-        "gaps": [gap("not_ended", at(3), end_of(4), words, time=at(3))],
+        "gaps": [gap("not_ended", at(3), end_of(4), message, time=at(3))],
     }
 
 
 def test_coverage_names_its_computer_journal_and_span():
-    assert str(ExportCoverage("pc", "abc", None, (at(1), at(2))).words()) == rendered(
+    assert str(ExportCoverage("pc", "abc", None, (at(1), at(2))).message()) == rendered(
         "This export covers only one computer (pc, journal abc), from {since} to {until}."
         " Operations on other computers are not included.",
         since=at(1),
         until=at(2),
     )
-    assert str(ExportCoverage(journal="abc").words()) == (
+    assert str(ExportCoverage(journal="abc").message()) == (
         "This export is from one computer (name not recorded, journal abc), whose journal"
         " covers no part of the period."
     )
@@ -222,21 +222,24 @@ def test_executor_is_a_gap_once_and_only_in_the_period_of_its_requests(home):
     home.add(3, coordinator="ada")
     home.add(4, JournalEvent.TOKEN_ASKED, coordinator="ada")
     home.add(4, JournalEvent.TOKEN_ASKED, coordinator="ada")
-    words = (
+    message = (
         "This computer ran an executor. Its signatures are only in the journal; the export of"
         " the coordinator ada lists them."
     )
-    assert [home.gaps(day, day) for day in (3, 4)] == [[], [gap("executor", None, None, words)]]
+    assert [home.gaps(day, day) for day in (3, 4)] == [
+        [],
+        [gap("executor", None, None, message)],
+    ]
 
 
 def test_gap_of_a_clock_spans_its_two_times(home):
     home.add(5)
     home.add(3)
-    words = (
+    message = (
         "The clock went back from {before} to {after}, so operations may be listed in the wrong"
         " period. Export all periods between these times again."
     )
-    assert home.gaps(4, 4) == [gap("clock", at(3), at(5), words, before=at(5), after=at(3))]
+    assert home.gaps(4, 4) == [gap("clock", at(3), at(5), message, before=at(5), after=at(3))]
 
 
 @pytest.mark.parametrize(
@@ -253,21 +256,21 @@ def test_gap_of_a_clock_spans_its_two_times(home):
 def test_gap_of_a_restore_spans_its_backup_and_the_decisions_set_aside(
     home, facts, since, more
 ):
-    made = at(4).isoformat()
-    home.add(6, JournalEvent.RECORDS_RESTORED, made_at=made, **facts)
-    words = (
+    created_at = at(4).isoformat()
+    home.add(6, JournalEvent.RECORDS_RESTORED, made_at=created_at, **facts)
+    message = (
         "At {time}, journal.jsonl was restored from a backup of {made}. Any operations between"
         " these times are missing."
     )
-    expected = gap("restore", at(since), at(6), words + more, time=at(6), made=made)
+    expected = gap("restore", at(since), at(6), message + more, time=at(6), made=created_at)
     assert [home.gaps(day, day) for day in (since - 1, 5, 7)] == [[], [expected], []]
 
 
 def test_missing_archive_is_a_gap_until_the_next_journal(home):
     archive = home.archive(3)
     archive.unlink()
-    words = f"The archived journal {archive.name} is missing, with its operations."
-    assert home.gaps(2, 4)[0] == gap("missing_journal", None, at(3), words)
+    message = f"The archived journal {archive.name} is missing, with its operations."
+    assert home.gaps(2, 4)[0] == gap("missing_journal", None, at(3), message)
     assert home.gaps(4, 4) == []
 
 
@@ -277,13 +280,13 @@ def test_damaged_archive_is_one_gap_between_its_neighbours(home, lines, since):
     home.archive(3)
     for day in (4, 5, 6):
         home.add(day)
-    words = damage(home.journal.path, *lines)
-    words = words.replace("journal.jsonl", home.archive(7).name)
+    message = damage(home.journal.path, *lines)
+    message = message.replace("journal.jsonl", home.archive(7).name)
     home.add(9)
-    assert home.gaps(5, 5) == [gap("damaged_journal", at(since), at(7), words)]
-    assert texts(home.read(5, 5).damage) == [words]
+    assert home.gaps(5, 5) == [gap("damaged_journal", at(since), at(7), message)]
+    assert texts(home.read(5, 5).damage) == [message]
     result = home.export(8, 8)
-    remark = f"{words} That journal is from outside this period."
+    remark = f"{message} That journal is from outside this period."
     assert (result.holds, texts(result.notes)) == (True, [remark, NO_OPERATIONS])
 
 
@@ -291,11 +294,11 @@ def test_damaged_current_journal_fails_even_an_earlier_period(home):
     home.archive(5)
     home.add(6)
     home.add(7)
-    words = damage(home.journal.path, 2)
-    assert home.gaps(2, 2) == [gap("damaged_journal", at(5), None, words)]
+    message = damage(home.journal.path, 2)
+    assert home.gaps(2, 2) == [gap("damaged_journal", at(5), None, message)]
     result = home.export(2, 2)
-    assert (result.holds, texts(result.notes)) == (False, [words, NO_OPERATIONS])
-    assert texts(verify_export(home.out).damage) == [words]
+    assert (result.holds, texts(result.notes)) == (False, [message, NO_OPERATIONS])
+    assert texts(verify_export(home.out).damage) == [message]
 
 
 def test_shortened_archive_is_damage(home):
@@ -522,11 +525,11 @@ def test_current_roster_replaces_a_lost_one_and_each_doubt_is_a_note(tmp_path, e
         " sheets, so the receipt does not prove that enough of them saw the whole operation."
     )
     lost, doubt = texts(notes[2:])
-    words = RosterHistory(home.places).of_ceremony(ceremony.id).words()
-    assert lost == f"{ceremony.operation_id} ({ceremony.id}): {words}"
+    message = RosterHistory(home.places).of_ceremony(ceremony.id).message()
+    assert lost == f"{ceremony.operation_id} ({ceremony.id}): {message}"
     assert doubt.startswith(f"{ceremony.operation_id} {token_only}")
     (row,) = operation_rows(export_folder)
-    assert (export_folder / row["roster"]).read_bytes() == home.keeper.path.read_bytes()
+    assert (export_folder / row["roster"]).read_bytes() == home.roster_store.path.read_bytes()
     assert (export_folder / row["report"]).read_text("utf-8").count(">Warning<") >= 2
     assert texts(verify_export(export_folder).warnings[2:]) == [doubt]
 

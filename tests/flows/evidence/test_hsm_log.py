@@ -19,7 +19,7 @@ from approver_gui.flows.ceremony.operations.admin import (
 )
 from approver_gui.flows.ceremony.operations.kinds import ChangeKeyAttribute, UnshareKeyFrom
 from approver_gui.flows.evidence.hsm_log import (
-    KIND_WORDS,
+    KIND_LABELS,
     EventTexts,
     ReadingProgress,
     Timeline,
@@ -156,7 +156,7 @@ ONLY_THERE, ONLY_HERE = ("ONLY_THERE", "CN_LOGIN", ""), ("ONLY_HERE", "", "logge
 
 
 @cases(
-    ("events", "acts", "expected"),
+    ("events", "event_names", "expected"),
     {
         "the log lacks one, and ends before another": (
             log(0, 90),
@@ -190,9 +190,9 @@ ONLY_THERE, ONLY_HERE = ("ONLY_THERE", "CN_LOGIN", ""), ("ONLY_HERE", "", "logge
     },
 )
 def test_row_kind_shows_whether_an_action_is_in_the_journal_the_log_or_both(
-    events, acts, expected
+    events, event_names, expected
 ):
-    assert shown(match_logs(events, acts)) == expected
+    assert shown(match_logs(events, event_names)) == expected
 
 
 def test_clock_offset_is_detected_and_rows_use_journal_time():
@@ -204,7 +204,7 @@ def test_clock_offset_is_detected_and_rows_use_journal_time():
         assert rows(line)[1].hsm_at == at(apart)
         (offset,) = line.offsets
         assert (offset.offset, offset.agreeing) == (timedelta(seconds=apart), 4)
-        assert str(offset.words()) == (
+        assert str(offset.message()) == (
             f"Log hsm-a: its clock is {expected} the journal's, based on 4 of 4 actions."
         )
     line = match_logs(log((0, about("CN_INIT_DONE")), stream=""), journal(0))
@@ -266,7 +266,7 @@ def test_timeline_reports_log_gaps_and_limitations():
     for timeline in (match_logs([], []), line):
         assert timeline.notes()[0] == SIGNATURES_ARE_NOT_LOGGED
         assert any("in the journal by up to 5.0 s" in str(note) for note in timeline.notes())
-    assert set(KIND_WORDS) == set(MatchKind)
+    assert set(KIND_LABELS) == set(MatchKind)
 
 
 def test_filter_requires_every_word_in_either_the_log_event_or_the_journal_entry():
@@ -418,11 +418,11 @@ class LoggedCoordinator(CoordinatorHarness):
         self.cluster.log.clear()
         self.times = [START][:0]
 
-    def perform(self, act: Callable[[], object]) -> object:
+    def perform(self, action: Callable[[], object]) -> object:
         """Advance the clock, run an action and timestamp the log events that it causes."""
         self.pass_time(10)
         try:
-            return act()
+            return action()
         finally:
             new = len(self.cluster.log) - len(self.times)
             self.times += [self.clock()] * new
@@ -465,7 +465,7 @@ def test_quorum_events_with_other_names_are_not_reported_as_discrepancies(logged
     harness.perform(lambda: execute_ceremony(harness.flow, ceremony.id))
     harness.perform(harness.flow.session.log_out)
     timeline = harness.timeline()
-    kinds = [kind for kind, _opcode, _act in shown(timeline)]
+    kinds = [kind for kind, _opcode, _event in shown(timeline)]
     assert kinds == ["MATCHED", *["NOT_MATCHED"] * 3, "MATCHED"]
     assert "not matched: 3" in " ".join(map(str, timeline.notes()))
 
@@ -616,10 +616,10 @@ class LoggedSetup(FoundingHarness):
         super().__init__(folder)
         self.events = []
 
-    def perform(self, act: Callable[[], object]) -> list[tuple[str, str, str]]:
+    def perform(self, action: Callable[[], object]) -> list[tuple[str, str, str]]:
         """Advance the clock, run an action and return its new timeline rows."""
         self.pass_time(60)
-        act()
+        action()
         new = self.cluster.log[len(self.events) :]
         self.events += [((self.clock() - START).total_seconds(), event) for event in new]
         all_rows = shown(match_logs(log(*self.events), examine(self.journal.path).entries))
@@ -692,13 +692,13 @@ def moments(*seconds: float):
 
 
 EVEN = [at * 60 for at in range(30)]
-ACTS = (0, 61, 95, 300, 1000)
+ACTION_TIMES = (0, 61, 95, 300, 1000)
 
 
 @cases(
     ("actions", "logged", "seconds", "agreeing", "compared"),
     {
-        "ahead": (ACTS, [at + 3600 for at in ACTS], 3600, 5, 5),
+        "ahead": (ACTION_TIMES, [at + 3600 for at in ACTION_TIMES], 3600, 5, 5),
         "one disagrees": ((0, 100, 200, 300), (30, 130, 230, 9000), 30, 3, 4),
         "even: the smallest offset": (EVEN, EVEN, 0, 30, 30),
         "one act alone": ((100,), (500,), 0, 1, 1),
@@ -716,8 +716,8 @@ def test_estimated_clock_offset_is_the_one_that_fits_the_most_actions(
 
 def test_slow_clock_is_detected_among_many_unrelated_events():
     others = [at * 61.7 for at in range(200)]
-    logged = sorted([*(at - 90.5 for at in ACTS), *others])
-    result = estimate({"a": spans(*ACTS)}, {"a": moments(*logged), "b": []}, TOLERANCE)
+    logged = sorted([*(at - 90.5 for at in ACTION_TIMES), *others])
+    result = estimate({"a": spans(*ACTION_TIMES)}, {"a": moments(*logged), "b": []}, TOLERANCE)
     assert abs(result.us + 90.5 * S) <= TOLERANCE
     assert result.agreeing == 5
 

@@ -59,9 +59,9 @@ def test_sample_receipt_passes_every_check():
 
 def test_receipt_summary_starts_with_warning_if_approvals_are_too_few():
     payload = read_signed_file(SAMPLE_PAYLOAD, SAMPLE_RECEIPT)
-    whole = str(check_receipt(SAMPLE_RECEIPT, SAMPLE_ROSTER, need=2, payload=payload).words())
+    whole = str(check_receipt(SAMPLE_RECEIPT, SAMPLE_ROSTER, need=2, payload=payload).message())
     assert whole.startswith("user2, user3 approved the operation, and the")
-    summary = str(check_receipt(SAMPLE_RECEIPT, SAMPLE_ROSTER, need=3).words())
+    summary = str(check_receipt(SAMPLE_RECEIPT, SAMPLE_ROSTER, need=3).message())
     assert summary.startswith(
         "Do not rely on this receipt. According to your roster, only 2 approvals"
     )

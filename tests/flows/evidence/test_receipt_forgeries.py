@@ -89,7 +89,7 @@ def test_quorum_stated_only_by_the_receipt_is_a_warning():
     forged = a_receipt(on_sheet=["user2"], on_token=["user2"], needed=1)
     checked = check_receipt(forged, receipt_roster(needed=None))
     assert (checked.verdict, checked.is_approved) == (Verdict.DOUBT, True)
-    assert "--need" in str(checked.words())
+    assert "--need" in str(checked.message())
 
 
 @pytest.mark.parametrize(

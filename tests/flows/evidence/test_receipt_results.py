@@ -134,7 +134,7 @@ def test_repr_omits_payloads_keys_and_signatures():
 def report(receipt, trusted=None, **options):
     checked = check_receipt(receipt, trusted or receipt_roster(), **options)
     questions = [checked.question(finding) for finding in checked.findings]
-    return checked, checked.words(), checked.is_approved, questions
+    return checked, checked.message(), checked.is_approved, questions
 
 
 def findings(check_id, receipt, trusted=None, **options):
@@ -223,8 +223,8 @@ CASES = {
     "summary of a part": lambda: [
         replace(
             check_receipt(part(), receipt_roster()), findings=(), sheet_approvers=("a", "b")
-        ).words(),
-        receipts.CheckedReceipt(("a",), ("a",), 1, (), position=(1, 1)).words(),
+        ).message(),
+        receipts.CheckedReceipt(("a",), ("a",), 1, (), position=(1, 1)).message(),
     ],
     "unknown quorum": lambda: report(a_receipt(), receipt_roster(needed=None))[:2],
     "quorum of 0": lambda: (

@@ -33,13 +33,13 @@ def evidence(request, coordinator):
             history.memory.take(entry)
         flow = coordinator.flow if request.param == "this run" else coordinator.new_flow()
         rows = {}
-        for past in history.tell(flow.session.state):
+        for past in history.past_operations(flow.session.state):
             context = ReportContext(
                 "", False, Roster(), entries, "", past.at, record=index.record_of(past.id)
             )
-            report = report_of(past.deed, context)
+            report = report_of(past.execution, context)
             assert past.verdict in (report.verdict, None)
-            rows[past.id] = str(past.stands), report.verdict, report_html(report)
+            rows[past.id] = str(past.status), report.verdict, report_html(report)
         return rows
 
     return read

@@ -36,7 +36,9 @@ def evidence_list(journal_file: Path):
     """Return the operations of the Evidence list, oldest first."""
     history = History()
     list(LogTail(journal_file, history.memory.take, history.memory.forget).steps())
-    return history.tell(SignedOut(), Rehearsals(evidence_journal(journal_file), None))[::-1]
+    return history.past_operations(
+        SignedOut(), Rehearsals(evidence_journal(journal_file), None)
+    )[::-1]
 
 
 def rewrite_index(folder: Path, rows) -> None:
@@ -162,7 +164,7 @@ def test_rejection_in_an_archive_is_in_the_row_of_a_later_request(tmp_path, expo
     home = StoringCoordinator(tmp_path / "home")
     rejected = home.create(home.payment(1))
     replies = [rejection_of(rejected.request, "user2")]
-    home.reviews.add_replies([rejected], replies, home.keeper.load())
+    home.reviews.add_replies([rejected], replies, home.roster_store.load())
     home.journal.set_aside()
     home.clock.move(seconds=1)
     home.reviews.withdraw([home.create(home.payment(1))])

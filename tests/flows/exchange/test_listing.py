@@ -87,11 +87,11 @@ def test_crowded_listing_has_the_entries_that_were_examined(tmp_path):
 
 
 def test_operation_folder_that_was_removed_after_listing_raises_no_error(tmp_path):
-    kept, removed = tmp_path / "user-a-0000000a", tmp_path / "user-b-0000000b"
-    for folder in (kept, removed):
+    retained, removed = tmp_path / "user-a-0000000a", tmp_path / "user-b-0000000b"
+    for folder in (retained, removed):
         folder.mkdir()
-    os.utime(kept, (10, 20))
+    os.utime(retained, (10, 20))
     listing = list_folder(tmp_path)
     removed.rmdir()
     # Windows reads the times while it lists the folder.
-    assert listing.operation_folders()[-1] == (kept, 20 * 10**9)
+    assert listing.operation_folders()[-1] == (retained, 20 * 10**9)

@@ -18,7 +18,7 @@ from approver_gui.cli.cluster import executor_command
 from approver_gui.cli.exit_codes import fail
 from approver_gui.errors import ApproverError, HsmRefusedError
 from approver_gui.flows.ceremony.operations import kinds
-from approver_gui.flows.cluster.roster_keeper import RosterFile
+from approver_gui.flows.cluster.roster_file import RosterFile
 from approver_gui.flows.executor.folder import ExecutorFolder
 from approver_gui.flows.people.policy import PolicyEditor, WantedPolicy
 from approver_gui.hsm import requests
@@ -122,15 +122,15 @@ class ExecutorHost:
     ) -> Path:
         """Write a roster with a numbered policy, as a coordinator's computer would."""
         journal = Journal(self.base / f"{name}.journal", now)
-        keeper = RosterFile(self.base / name, journal)
-        keeper.cluster = cluster or self.identity
+        roster_file = RosterFile(self.base / name, journal)
+        roster_file.cluster = cluster or self.identity
         members = tuple(
             RosterUser(user, "crypto-user", f"Person {user}", key_of(user).public)
             for user in users
         )
-        keeper.save(Roster(members), {member.user_id for member in members})
-        PolicyEditor(keeper, journal, now).create_first(WantedPolicy(policy, OWNER))
-        return keeper.path
+        roster_file.save(Roster(members), {member.user_id for member in members})
+        PolicyEditor(roster_file, journal, now).create_first(WantedPolicy(policy, OWNER))
+        return roster_file.path
 
     def init_arguments(self, roster: Path | None = None) -> list[object]:
         confirm = [word for user in USERS for word in ("--confirm", user)]

@@ -33,7 +33,7 @@ def test_rejection_still_applies_and_can_be_ended(host, damaged):
         host.close()
         host.journal.path.unlink()
     result = damage_and_archive(host, damaged or JournalEvent.SESSION_OPENED)
-    assert (result.standing, len(result.warnings)) == (
+    assert (result.active_count, len(result.warnings)) == (
         1,
         damaged != JournalEvent.SESSION_OPENED,
     )
@@ -47,13 +47,13 @@ def test_rejection_still_applies_and_can_be_ended(host, damaged):
 
 
 @pytest.mark.parametrize(
-    ("damaged", "standing"), [(JournalEvent.SESSION_OPENED, 0), (JournalEvent.FILES_ADDED, 1)]
+    ("damaged", "active"), [(JournalEvent.SESSION_OPENED, 0), (JournalEvent.FILES_ADDED, 1)]
 )
-def test_rejection_stays_ended_only_if_the_approval_is_intact(host, damaged, standing):
+def test_rejection_stays_ended_only_if_the_approval_is_intact(host, damaged, active):
     session = host.connect()
     deliver_rejections(session, "user3")
     session.sign(session.propose().approved(*QUORUM, "user3"))
-    assert [damage_and_archive(host, damaged).standing for _ in range(2)] == [standing] * 2
+    assert [damage_and_archive(host, damaged).active_count for _ in range(2)] == [active] * 2
 
 
 def test_rejection_without_entry_and_file_content_is_reported(host):

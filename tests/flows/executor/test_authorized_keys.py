@@ -48,11 +48,11 @@ def test_keys_of_the_usual_types_are_accepted(tmp_path):
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
 @pytest.mark.parametrize(
-    ("comment", "kept"), [(" carol@desk", " carol@desk"), (" J\u00f6rg", "")]
+    ("comment", "stored"), [(" carol@desk", " carol@desk"), (" J\u00f6rg", "")]
 )
-def test_key_is_read_however_it_was_saved(tmp_path, encoding, comment, kept):
+def test_key_is_read_however_it_was_saved(tmp_path, encoding, comment, stored):
     (tmp_path / "key.pub").write_bytes(f"\r\n {SSH_KEY}{comment} \r\n\r\n".encode(encoding))
-    assert read_ssh_key(tmp_path / "key.pub") == SSH_KEY + kept
+    assert read_ssh_key(tmp_path / "key.pub") == SSH_KEY + stored
 
 
 @pytest.mark.parametrize(

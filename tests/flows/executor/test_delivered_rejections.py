@@ -60,7 +60,7 @@ def of_request(proposal, name="user3") -> ExecutorRequest:
     return replace(of_sheet(named, name), sheet=request_file.dump(request))
 
 
-def standing(session, proposal) -> tuple[bytes, ...]:
+def active_rejections(session, proposal) -> tuple[bytes, ...]:
     return session.ask(ExecutorRequest("rejections", scope=scope(proposal)))
 
 
@@ -74,10 +74,10 @@ def test_rejection_is_listed_and_applies_for_another_coordinator(host, session, 
     session.close()
     other = host.connect("dave")
     proposal = other.propose()
-    assert standing(other, proposal) == message.rejections
+    assert active_rejections(other, proposal) == message.rejections
     assert other.refusal("E4", proposal.approved()) == "The operation was rejected by user3."
     other.sign(other.propose().approved("user1", "user3"))
-    assert standing(other, proposal) == ()
+    assert active_rejections(other, proposal) == ()
 
 
 def test_rejected_token_cannot_be_used_even_if_its_user_also_approved_it(session):
@@ -93,7 +93,7 @@ def test_repeated_delivery_is_recorded_once(host, session, delivery):
     assert [session.ask(message), host.connect("dave").ask(message), session.ask(unscoped)] == [
         True
     ] * 3
-    assert host.acts().count(JournalEvent.REJECTION_ADDED) == 1
+    assert host.event_names().count(JournalEvent.REJECTION_ADDED) == 1
 
 
 @both_kinds
@@ -105,7 +105,7 @@ def test_replay_does_not_restart_a_rejection_that_has_ended(host, session, deliv
     wider = replace(message, scope=scope(proposal, bytes(32)))
     assert (session.ask(message), host.connect("dave").ask(wider)) == (False, False)
     session.sign(session.propose().approved(rejections=message.rejections))
-    assert host.acts().count(JournalEvent.REJECTION_ADDED) == 1
+    assert host.event_names().count(JournalEvent.REJECTION_ADDED) == 1
 
 
 def test_user_can_reject_again_after_their_rejection_has_ended(session):
@@ -120,9 +120,9 @@ def test_more_than_16_rejections_are_all_listed_and_each_must_end(session):
     requests = [proposal.with_sheet(reason=f"Attempt {number}") for number in range(18)]
     messages = [*map(of_request, requests[:17]), of_request(requests[17], "carol")]
     assert [session.ask(message) for message in messages] == [True] * 18
-    assert standing(session, proposal) == tuple(it.rejections[0] for it in messages)
+    assert active_rejections(session, proposal) == tuple(it.rejections[0] for it in messages)
     assert "by carol." in session.refusal("E4", session.propose().approved("user1", "user3"))
-    assert standing(session, proposal) == messages[17].rejections
+    assert active_rejections(session, proposal) == messages[17].rejections
 
 
 # --- Invalid deliveries ---
@@ -155,7 +155,7 @@ def test_incomplete_delivery_is_refused_and_keeps_the_session(host, session):
     ):
         assert reason in session.refusal("E1", replace(message, **fields))
     session.refusal("E1", "rejections")
-    assert JournalEvent.REJECTION_ADDED not in host.acts()
+    assert JournalEvent.REJECTION_ADDED not in host.event_names()
     session.sign(proposal.approved())
 
 
@@ -207,7 +207,7 @@ def test_rejection_is_not_listed_or_applied_for_another_payload_or_key(host):
     session = host.connect()
     session.ask(of_request(session.propose(label=LABEL)))
     for other in (session.propose(OTHER_PAYLOAD), session.propose(label="other-key")):
-        assert standing(session, other) == ()
+        assert active_rejections(session, other) == ()
         session.sign(other.approved())
 
 
@@ -240,9 +240,9 @@ def test_false_claim_cannot_end_an_honest_one(host, session, claim, order):
     }
     for step in order:
         assert steps[step]()
-    assert standing(session, proposal) == of_sheet(proposal).rejections
+    assert active_rejections(session, proposal) == of_sheet(proposal).rejections
     dishonest.refusal("E4", dishonest.propose().approved())
-    assert damage_and_archive(host).standing == 1
+    assert damage_and_archive(host).active_count == 1
     later = host.connect()
     later.refusal("E4", later.propose().approved())
     later.sign(later.propose().approved("user1", "user3"))
@@ -297,17 +297,20 @@ def test_rejection_outlasts_its_users_key_and_an_approval_with_the_new_one(host,
 
 
 @both_kinds
-def test_archive_keeps_standing_and_ended_rejections(host, session, delivery):
+def test_archive_keeps_active_and_ended_rejections(host, session, delivery):
     proposal, other = session.propose(), session.propose(OTHER_PAYLOAD)
-    stands, ended = delivery(proposal), delivery(other, OWNER)
-    assert (session.ask(stands), session.ask(ended)) == (True, True)
+    active, ended = delivery(proposal), delivery(other, OWNER)
+    assert (session.ask(active), session.ask(ended)) == (True, True)
     session.sign(session.propose(OTHER_PAYLOAD).approved(*QUORUM, OWNER))
     for _ in range(2):
         result = damage_and_archive(host)
-        assert (result.standing, result.warnings) == (1, ())
+        assert (result.active_count, result.warnings) == (1, ())
     later = host.connect()
-    assert (standing(later, proposal), standing(later, other)) == (stands.rejections, ())
-    assert (later.ask(stands), later.ask(ended)) == (True, False)
+    assert (active_rejections(later, proposal), active_rejections(later, other)) == (
+        active.rejections,
+        (),
+    )
+    assert (later.ask(active), later.ask(ended)) == (True, False)
     later.sign(later.propose(OTHER_PAYLOAD).approved())
     later.refusal("E4", later.propose().approved())
     later.sign(later.propose().approved("user1", "user3"))
@@ -317,9 +320,9 @@ def test_archive_keeps_standing_and_ended_rejections(host, session, delivery):
 def test_archive_recovers_a_rejection_whose_entry_is_damaged(host, session, delivery):
     message = delivery(proposal := session.propose())
     session.ask(message)
-    assert damage_and_archive(host, JournalEvent.REJECTION_ADDED).standing == 1
+    assert damage_and_archive(host, JournalEvent.REJECTION_ADDED).active_count == 1
     later = host.connect()
-    assert standing(later, proposal) == message.rejections
+    assert active_rejections(later, proposal) == message.rejections
     later.sign(later.propose().approved("user1", "user3"))
     assert later.ask(message) is False
 

@@ -8,8 +8,8 @@ from dataclasses import replace
 import pytest
 
 from approver_gui.errors import RefusedError
-from approver_gui.files import lock_folder
-from approver_gui.flows.cluster.roster_keeper import read_roster
+from approver_gui.filesystem import lock_folder
+from approver_gui.flows.cluster.roster_file import read_roster
 from approver_gui.hsm import requests
 from approver_gui.hsm.embedded.state import Fault, FaultKind
 from approver_gui.hsm.types import KeyFilter, Role, Service
@@ -67,7 +67,7 @@ def test_init_locks_every_user_and_keeps_only_the_owners_password(host):
     assert not any(map(host.can_log_in, USERS))
     assert host.can_log_in(OWNER, host.folder.password())
     assert set(host.folder.config().locked) == set(USERS)
-    assert host.folder.keeper.load().policy == SHEETS
+    assert host.folder.roster_file.load().policy == SHEETS
     files = {path.name for path in host.folder.path.iterdir() if path.suffix != ".lock"}
     assert files == {"executor.json", "rosters", "roster.json", "password"}
     locked = [entry.text("username") for entry in host.journal.find("user_locking_done")]
@@ -122,7 +122,7 @@ def test_unnumbered_policy_is_pinned_with_a_warning(host):
     host.roster.write_bytes(dump(replace(read_roster(host.roster), steps=())))
     ended = host.init()
     assert (ended.code, "Warning: The policy has no number" in ended.err) == (0, True)
-    assert host.folder.keeper.load().policy == SHEETS
+    assert host.folder.roster_file.load().policy == SHEETS
 
 
 def test_user_without_a_quorum_key_of_their_own_is_refused(host):
@@ -258,7 +258,7 @@ def test_finished_init_only_admits_another_coordinator(executor):
 
 
 def test_finished_init_refuses_a_roster_that_is_not_the_pinned_one(executor):
-    pinned, path = executor.folder.keeper.load(), executor.base / "new.json"
+    pinned, path = executor.folder.roster_file.load(), executor.base / "new.json"
     for roster in (
         pinned.with_key("crypto-user/user1", key_of("new").public),
         replace(pinned, members=pinned.members[1:]),
@@ -271,7 +271,7 @@ def test_finished_init_refuses_a_roster_that_is_not_the_pinned_one(executor):
     path.write_bytes(
         dump(pinned.proved(["crypto-user/user1"], executor.cluster.status().created_at))
     )
-    for same in (path, executor.folder.keeper.path):
+    for same in (path, executor.folder.roster_file.path):
         assert executor.init("--roster", same).code == DONE
 
 
@@ -311,28 +311,30 @@ def test_update_needs_an_option_and_a_finished_init(host):
 
 
 def test_update_pins_a_new_key_only_after_confirmation(executor):
-    old = executor.folder.keeper.load()
+    old = executor.folder.roster_file.load()
     path = executor.base / "new.json"
     path.write_bytes(dump(old.with_key("crypto-user/user1", key_of("new").public)))
     ended = executor.run("update", "--roster", path)
     assert ended.code == REFUSED
     assert first_words(key_of("new").public.fingerprint()) in ended.err
-    assert executor.folder.keeper.load() == old
+    assert executor.folder.roster_file.load() == old
     assert executor.run("update", "--roster", path, "--confirm", "user1").code == DONE
-    assert key_of("new").public in [user.key for user in executor.folder.keeper.load().members]
+    assert key_of("new").public in [
+        user.key for user in executor.folder.roster_file.load().members
+    ]
 
 
 def test_update_can_remove_approvers_below_the_quorum(executor):
-    old = executor.folder.keeper.load()
+    old = executor.folder.roster_file.load()
     path = executor.base / "new.json"
     path.write_bytes(dump(replace(old, members=old.members[:1])))
     ended = executor.run("update", "--roster", path)
-    assert (ended.code, len(executor.folder.keeper.load().members)) == (DONE, 1)
+    assert (ended.code, len(executor.folder.roster_file.load().members)) == (DONE, 1)
     assert "cannot reach the quorum" in warning_lines(ended)[0]
 
 
 def test_update_refuses_policies_that_do_not_follow_the_pinned_one(executor):
-    old = executor.folder.keeper.load()
+    old = executor.folder.roster_file.load()
     unnumbered = executor.base / "unnumbered.json"
     unnumbered.write_bytes(dump(Roster(old.members, policy=SHEETS)))
     for check_id, path in (
@@ -342,11 +344,11 @@ def test_update_refuses_policies_that_do_not_follow_the_pinned_one(executor):
     ):
         ended = executor.run("update", "--roster", path)
         assert (ended.code, f"({check_id})" in stop_lines(ended)[0]) == (REFUSED, True)
-    assert executor.folder.keeper.load() == old
+    assert executor.folder.roster_file.load() == old
 
 
 def test_update_refuses_unsigned_change_that_claims_the_pinned_policy_had_no_rules(executor):
-    pinned, path = executor.folder.keeper.load(), executor.base / "forged.json"
+    pinned, path = executor.folder.roster_file.load(), executor.base / "forged.json"
     cluster = pinned.steps[-1].change.cluster
     path.write_bytes(
         dump(
@@ -358,19 +360,19 @@ def test_update_refuses_unsigned_change_that_claims_the_pinned_policy_had_no_rul
     ended = executor.run("update", "--roster", path)
     assert (ended.code, stop_lines(ended)[0].count("(P")) == (REFUSED, 1)
     assert "(P8)" in ended.err or "(P11)" in ended.err
-    assert executor.folder.keeper.load() == pinned
+    assert executor.folder.roster_file.load() == pinned
 
 
 def test_update_warns_of_a_cut_history_and_the_pinned_cluster_cannot_be_swapped(executor):
-    keeper = executor.folder.keeper
-    pinned = keeper.load()
+    roster_file = executor.folder.roster_file
+    pinned = roster_file.load()
     other = executor.write_roster("other.json", cluster=OTHER_CLUSTER)
-    keeper.path.write_bytes(other.read_bytes())
+    roster_file.path.write_bytes(other.read_bytes())
     with pytest.raises(RefusedError, match="P9"):
-        keeper.load()
+        roster_file.load()
     cluster = pinned.steps[-1].change.cluster
     forged = with_policy_step(pinned, EMPTY_POLICY, present_terms(pinned), cluster=cluster)
-    keeper.path.write_bytes(dump(with_last_steps(forged)))
+    roster_file.path.write_bytes(dump(with_last_steps(forged)))
     assert "(P12)" in warning_lines(executor.run("update", "--roster", executor.roster))[0]
 
 

@@ -9,7 +9,7 @@ import pytest
 
 from approver_gui.flows.executor.folder import FORMAT, ExecutorConfig
 from approver_gui.flows.executor.readiness import users_of
-from approver_gui.flows.files import changing
+from approver_gui.flows.user_files import changing
 from approver_gui.journal import JournalEvent
 from approver_gui.keys.roster import Roster, RosterUser, dump
 from tests.cli.codes import DONE, REFUSED, USAGE
@@ -82,7 +82,9 @@ def test_update_reports_coordinator_of_an_earlier_version_until_declared(executo
     assert (ended.code, "dave is neither" in warning_lines(ended)[0]) == (DONE, True)
     assert executor.run("update", "--not-an-approver", "dave").code == DONE
     assert warning_lines(executor.run("update", "--roster", executor.roster)) == []
-    changed = executor.folder.keeper.load().with_key("crypto-user/user1", key_of("new").public)
+    changed = executor.folder.roster_file.load().with_key(
+        "crypto-user/user1", key_of("new").public
+    )
     assert update(executor, changed, "--confirm", "user1").code == DONE
     assert executor.folder.config().locked == set(USERS) - {"user1"}
 
@@ -96,7 +98,7 @@ def test_init_refuses_coordinator_who_is_a_required_approver(make_executor):
 
 def test_required_approver_who_leaves_is_reported_and_the_policy_can_be_reset(make_executor):
     host = make_executor(policy=replace(SHEETS, required_persons=frozenset({"Person user3"})))
-    ended = update(host, without(host.folder.keeper.load(), "user3"))
+    ended = update(host, without(host.folder.roster_file.load(), "user3"))
     assert (ended.code, "approval from Person user3" in warning_lines(ended)[0]) == (DONE, True)
     fresh = ("update", "--roster", host.write_roster("fresh.json", USERS[:3]))
     ended = host.run(*fresh)
@@ -105,13 +107,13 @@ def test_required_approver_who_leaves_is_reported_and_the_policy_can_be_reset(ma
     assert host.run("update", "--lock", "user1", "--reset-policy", "Left").code == USAGE
     ended = host.run(*fresh, "--reset-policy", "user3 has left")
     assert (ended.code, warning_lines(ended)) == (DONE, [])
-    assert host.folder.keeper.load().policy == SHEETS
+    assert host.folder.roster_file.load().policy == SHEETS
     assert host.journal.find(JournalEvent.POLICY_RESET, reason="user3 has left")
 
 
 @pytest.mark.parametrize("leaves_first", [False, True])
 def test_user_with_a_changed_key_is_not_locked_until_locked_again(executor, leaves_first):
-    old = executor.folder.keeper.load()
+    old = executor.folder.roster_file.load()
     if leaves_first:
         assert warning_lines(update(executor, without(old, "user1"))) == []
     executor.reset_password("user1")
@@ -130,7 +132,7 @@ def test_user_with_a_changed_key_is_not_locked_until_locked_again(executor, leav
 
 def test_changed_key_that_is_pinned_and_locked_together_raises_no_warning(executor):
     executor.reset_password("user1")
-    new = executor.folder.keeper.load().with_key("crypto-user/user1", key_of("new").public)
+    new = executor.folder.roster_file.load().with_key("crypto-user/user1", key_of("new").public)
     options = ("--confirm", "user1", "--lock", "user1")
     ended = update(executor, new, *options, secrets=secrets_of("user1"))
     assert (ended.code, warning_lines(ended), warning_lines(update(executor, new))) == (
@@ -153,7 +155,7 @@ def test_temporary_files_of_a_killed_run_are_removed_except_in_a_dry_run(host):
 
 def test_temporary_file_of_a_live_writer_is_kept(executor):
     folder, cleaner = executor.folder, threading.Thread(target=executor.folder.remove_leftovers)
-    with changing(folder.keeper.path):
+    with changing(folder.roster_file.path):
         (folder.path / PART).write_text("receipt")
         cleaner.start()
         cleaner.join(0.1)

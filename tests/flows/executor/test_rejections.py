@@ -46,7 +46,7 @@ def test_rejection_discards_approved_token_and_is_recorded(host, session):
 
     added, void, refusal = host.entries()[-3:]
     assert (added.event, added.text("username")) == (JournalEvent.REJECTION_ADDED, "user3")
-    assert host.acts().count(JournalEvent.REJECTION_ADDED) == 1
+    assert host.event_names().count(JournalEvent.REJECTION_ADDED) == 1
     assert (void.event, void.text("reason")) == (JournalEvent.TOKEN_VOID, "rejected")
     assert {e.text("token") for e in (added, void, refusal)} == {
         proposal.sheet.sheet.token.hex()
@@ -198,7 +198,7 @@ def test_forged_rejection_has_no_effect(host, session, name, signer):
     proposal = session.propose()
     session.sign(proposal.approved(rejections=(proposal.rejection(name, signer),)))
     session.sign(session.propose().approved())
-    assert JournalEvent.REJECTION_ADDED not in host.acts()
+    assert JournalEvent.REJECTION_ADDED not in host.event_names()
 
 
 def test_forged_rejections_do_not_hide_a_real_one(session):

@@ -44,15 +44,15 @@ def reserves(host):
     return sorted(path for path in host.folder.path.iterdir() if "reserve" in path.name)
 
 
-def while_signing(host, act):
+def while_signing(host, action):
     """Call a function once, when the next signing request reaches the cluster."""
 
-    def trouble(hsm, request):
+    def fault(hsm, request):
         host.faults.clear()
-        act()
+        action()
         return hsm.ask(request)
 
-    host.faults[requests.Sign] = trouble
+    host.faults[requests.Sign] = fault
 
 
 def test_receipt_fits_into_the_space_that_was_reserved_before_signing(host, session):
@@ -70,14 +70,14 @@ def test_nothing_is_signed_without_space_and_the_token_stays_usable(host, sessio
     with files_limited_to(32 * 1024):
         why = session.refusal("E2", request)
     assert why.startswith("The executor could not store a receipt, so it did not sign.")
-    assert JournalEvent.EXECUTION_BEGUN not in host.acts()
+    assert JournalEvent.EXECUTION_BEGUN not in host.event_names()
     assert {path.suffix for path in set(host.folder.path.iterdir()) - files} <= {".lock"}
     session.sign(request)
 
 
-@pytest.mark.parametrize("trouble", [fail_before(hsm_refusal()), fail_after(unknown_outcome())])
-def test_space_is_freed_if_the_cluster_returns_no_signature(host, session, trouble):
-    host.faults[requests.Sign] = trouble
+@pytest.mark.parametrize("fault", [fail_before(hsm_refusal()), fail_after(unknown_outcome())])
+def test_space_is_freed_if_the_cluster_returns_no_signature(host, session, fault):
+    host.faults[requests.Sign] = fault
     assert not isinstance(session.ask(session.propose().approved()), Signature)
     assert (reserves(host), host.receipts()) == ([], [])
 
@@ -109,7 +109,7 @@ def test_disk_that_fills_while_signing_gives_a_receipt_and_a_warning(host, sessi
         size = host.journal.path.stat
         while_signing(host, lambda: stack.enter_context(files_limited_to(size().st_size)))
         answer = session.ask(proposal.approved())
-    assert host.acts()[-1] == JournalEvent.EXECUTION_BEGUN
+    assert host.event_names()[-1] == JournalEvent.EXECUTION_BEGUN
     assert answer.signature == receipt_file.parse(host.receipts()[0].read_bytes()).signature
     token = proposal.sheet.sheet.token.hex()[:16]
     assert f"signed with token {token}, but could not record" in str(answer.warning)

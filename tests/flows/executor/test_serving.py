@@ -66,8 +66,8 @@ def test_session_greets_and_ends_its_tokens_when_the_input_ends(host, session):
     assert len(host.cluster.state.tokens) == 1
     session.close()
     assert (session.error, session.has_ended(), host.cluster.state.tokens) == (None, True, {})
-    for act in (JournalEvent.SESSION_OPENED, JournalEvent.SESSION_CLOSED):
-        assert host.last(act).text("coordinator") == "carol"
+    for event in (JournalEvent.SESSION_OPENED, JournalEvent.SESSION_CLOSED):
+        assert host.last(event).text("coordinator") == "carol"
     assert password(OWNER).reveal() not in host.journal.path.read_bytes()
 
 
@@ -104,13 +104,13 @@ def test_list_that_the_cluster_lacks_is_refused_without_journal_entry(host):
     host.faults = {requests.ListTokens: fail_before(hsm_refusal())}
     tokens = host.connect().ask("tokens")
     assert (tokens.kind, tokens.code) == (FailureKind.REFUSED, "full")
-    assert host.acts()[-1] == JournalEvent.SESSION_OPENED
+    assert host.event_names()[-1] == JournalEvent.SESSION_OPENED
 
 
 def test_missing_public_key_is_refused_without_check_id(host, session):
     failure = session.ask("public-key", KeyName("0x1"))
     assert (failure.kind, failure.code) == (FailureKind.REFUSED, "")
-    assert host.acts()[-1] == JournalEvent.EXECUTION_REFUSED
+    assert host.event_names()[-1] == JournalEvent.EXECUTION_REFUSED
 
 
 def test_signals_are_deferred_from_signing_until_the_receipt_is_stored(host):
@@ -132,7 +132,7 @@ def test_signals_are_deferred_from_signing_until_the_receipt_is_stored(host):
 
 def test_features_name_the_pinned_cluster_without_a_journal_entry(host, session):
     assert session.ask("features") == protocol.ExecutorFeatures("Production")
-    assert JournalEvent.EXECUTION_REFUSED not in host.acts()
+    assert JournalEvent.EXECUTION_REFUSED not in host.event_names()
 
 
 def test_features_are_answered_even_if_the_roster_is_damaged(host, session):
@@ -142,19 +142,19 @@ def test_features_are_answered_even_if_the_roster_is_damaged(host, session):
 
 def test_refusal_is_translatable(session):
     request = session.propose().approved("user1")
-    words = session.ask(request).words()
-    assert words.template == (
+    message = session.ask(request).sentence()
+    assert message.template == (
         "Approvals that cover both the token and the sheet: {counted}. Needed: {needed}."
     )
-    assert words.render(lambda _: "{counted} von {needed}") == "1 von 2"
+    assert message.render(lambda _: "{counted} von {needed}") == "1 von 2"
 
 
 def test_failure_at_the_start_is_one_translatable_line(host):
     session = host.connect(environ={"SSH_ORIGINAL_COMMAND": "ls"})
     assert session.has_ended()
     german = {"The executor runs no commands.": "Nein.", "Nothing was executed.": "Nichts."}
-    words = session.greeting.words()
-    assert words.render(lambda text: german.get(text, text)) == "Nein. (E1) Nichts."
+    message = session.greeting.sentence()
+    assert message.render(lambda text: german.get(text, text)) == "Nein. (E1) Nichts."
 
 
 # --- E1 ---
@@ -278,7 +278,7 @@ def test_unreadable_file_ends_the_session(host, name):
     assert str(path) in (why := failure_at_start(host, ""))
     assert ("executor update --lock" in why) == (name == PASSWORD)
     assert isinstance(host.sessions[0].error, FileAccessError)
-    assert host.acts()[-1] == JournalEvent.SESSION_LOST
+    assert host.event_names()[-1] == JournalEvent.SESSION_LOST
 
 
 def test_missing_embedded_cluster_is_not_created(host, tmp_path):

@@ -14,7 +14,7 @@ from approver_gui.hsm.executor_session import ExecutorSession
 from approver_gui.hsm.types import Role
 from approver_gui.journal import Journal
 from approver_gui.keys.roster import Roster
-from tests.flows.cluster_harness import MemoryKeeper
+from tests.flows.cluster_harness import MemoryRosterStore
 from tests.flows.executor.harness import COORDINATOR, now
 
 pytestmark = [pytest.mark.linux_only("the executor requires Linux"), pytest.mark.long]
@@ -26,7 +26,9 @@ def test_check_session_asks_for_one_key(make_executor, tmp_path):
     sent, journal = tmp_path / "sent", Journal(tmp_path / "journal.jsonl", now)
     command = ("sh", "-c", f'tee "$0" | {serve}', str(sent))
     flow = CoordinatorFlow(
-        CeremonySession(lambda: ExecutorSession(command), journal, now, MemoryKeeper(Roster()))
+        CeremonySession(
+            lambda: ExecutorSession(command), journal, now, MemoryRosterStore(Roster())
+        )
     )
     with closing(flow.session):
         flow.session.open_session()

@@ -13,8 +13,8 @@ from approver_gui.flows.exchange.places import Destination, ReplyPlaces
 from approver_gui.flows.exchange.rejection_reader import FolderReading, UnreadEntry, UnreadKind
 from approver_gui.flows.exchange.unread import content_id
 from approver_gui.flows.exchange.watched_folder import (
-    MAX_FILES_A_LOOK,
-    PATIENCE_LOOKS,
+    MAX_FILES_PER_SCAN,
+    PATIENCE_SCANS,
     FileKinds,
     FolderContent,
 )
@@ -103,9 +103,9 @@ def test_files_of_all_followed_folders_are_returned(tmp_path):
 
 
 def test_all_replies_of_a_full_folder_are_read_at_once(tmp_path):
-    for number in range(MAX_FILES_A_LOOK + 1):
+    for number in range(MAX_FILES_PER_SCAN + 1):
         put(tmp_path / f"{number}.json", TOKEN)
-    assert len(read_replies(tmp_path)) == MAX_FILES_A_LOOK + 1
+    assert len(read_replies(tmp_path)) == MAX_FILES_PER_SCAN + 1
 
 
 def test_missing_folder_is_reported_once(tmp_path):
@@ -131,8 +131,8 @@ def test_incomplete_file_is_unread_until_it_is_complete(tmp_path, wanted):
 def test_damaged_file_in_another_threads_folder_does_not_block_for_ever(tmp_path):
     (tmp_path / "reply.json").write_bytes(HALF)
     collector = ReplyCollector(snapshots=[FolderContent(tmp_path)])
-    counts = [len(unread(collector)) for _ in range(PATIENCE_LOOKS + 1)]
-    assert counts == [1] * PATIENCE_LOOKS + [0]
+    counts = [len(unread(collector)) for _ in range(PATIENCE_SCANS + 1)]
+    assert counts == [1] * PATIENCE_SCANS + [0]
 
 
 @pytest.mark.parametrize(("names", "end"), [("abc", ""), ("abcd", ", ...")])

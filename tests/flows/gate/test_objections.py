@@ -17,10 +17,10 @@ from approver_gui.flows.gate.objections import (
     Remedy,
     decide,
     messages_of,
-    rejection_words,
+    no_response_message,
+    rejection_message,
     remedy_of,
-    silent_words,
-    unreadable_words,
+    unreadable_message,
 )
 from approver_gui.text import Sentence
 from approver_gui.tokens.rejection import Rejection, RejectionFile
@@ -201,7 +201,7 @@ def test_unanswered_clearance_covers_no_objection():
 
 def test_messages_name_their_subject_because_they_also_identify_objections():
     rejection = Rejection(bytes(32), "ann", "Forged", datetime(2026, 1, 1, tzinfo=UTC))
-    message = rejection_words(RejectionFile(rejection, b"", b""))
+    message = rejection_message(RejectionFile(rejection, b"", b""))
     assert str(message) == "ann rejected this operation: Forged"
-    assert str(unreadable_words(Path("a.json"))).startswith("a.json may be a rejection")
-    assert str(silent_words(Path("usb"))).startswith("usb is not responding")
+    assert str(unreadable_message(Path("a.json"))).startswith("a.json may be a rejection")
+    assert str(no_response_message(Path("usb"))).startswith("usb is not responding")

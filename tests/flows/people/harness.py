@@ -6,7 +6,7 @@ from dataclasses import replace
 import pytest
 
 from approver_gui.errors import RefusedError
-from approver_gui.flows.cluster.roster_keeper import RosterFile
+from approver_gui.flows.cluster.roster_file import RosterFile
 from approver_gui.flows.gate.objections import decide
 from approver_gui.flows.people.policy import PolicyEditor, WantedPolicy
 from approver_gui.flows.people.roster import RosterChanges, shown
@@ -27,14 +27,14 @@ class CoordinatorEnv:
         self.folder, self.clock = folder, clock or Clock()
         self.journal = journal or FailingJournal(folder / "journal.jsonl", self.clock)
         self.path = folder / "data" / "roster.json"
-        self.keeper = self.another_keeper()
+        self.roster_store = self.another_roster_file()
 
-    def another_keeper(self) -> RosterFile:
+    def another_roster_file(self) -> RosterFile:
         return RosterFile(self.path, self.journal, key_owners=lambda: ["user1"])
 
     def keep(self, roster: Roster) -> None:
-        self.keeper.load()
-        self.keeper.save(roster, [member.user_id for member in roster.members])
+        self.roster_store.load()
+        self.roster_store.save(roster, [member.user_id for member in roster.members])
 
     def write_file(self, content: Roster | bytes, name: str = "other.json"):
         path = self.folder / name
@@ -57,8 +57,8 @@ class PolicyEnv(CoordinatorEnv):
     def __init__(self, folder, cluster=PAYMENTS) -> None:
         folder.mkdir(exist_ok=True)
         super().__init__(folder)
-        self.keeper.cluster = cluster
-        self.changing = PolicyEditor(self.keeper, self.journal, self.clock)
+        self.roster_store.cluster = cluster
+        self.changing = PolicyEditor(self.roster_store, self.journal, self.clock)
         self.keep(a_roster())
 
     def change(self, policy: Policy, *names: str, **more) -> Roster:
@@ -67,7 +67,7 @@ class PolicyEnv(CoordinatorEnv):
         return self.changing.put_into_force(signed, decide((), "", None))
 
     def without(self, *names: str) -> Roster:
-        roster = self.keeper.load()
+        roster = self.roster_store.load()
         left = tuple(member for member in roster.members if member.username not in names)
         return replace(roster, members=left)
 
@@ -76,13 +76,13 @@ class RosterEnv(CoordinatorEnv):
     def __init__(self, folder) -> None:
         self.desk = CoordinatorHarness(folder)
         super().__init__(folder, self.desk.clock, self.desk.journal)
-        self.desk.keeper = self.keeper
+        self.desk.roster_store = self.roster_store
         self.flow = self.desk.flow = self.desk.new_flow()
-        self.people = RosterChanges(self.keeper)
+        self.people = RosterChanges(self.roster_store)
 
     def pem_of(self, name: str):
         return self.write_file(key_of(name).public.pem(), f"{name}.pem")
 
-    def member(self, ident: str) -> RosterUser:
-        roster = shown(self.flow.session.state, self.keeper.load())
-        return next(member for member in roster.members if member.user_id == ident)
+    def member(self, user_id: str) -> RosterUser:
+        roster = shown(self.flow.session.state, self.roster_store.load())
+        return next(member for member in roster.members if member.user_id == user_id)

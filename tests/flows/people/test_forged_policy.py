@@ -11,7 +11,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from approver_gui.errors import RefusedError
-from approver_gui.flows.cluster.roster_keeper import (
+from approver_gui.flows.cluster.roster_file import (
     PolicyMemory,
     RosterFile,
     policy_facts,
@@ -50,8 +50,8 @@ def in_effect(folder, kind) -> PolicyEnv:
 
 
 def imported(env, roster) -> Roster:
-    review = env.keeper.review(path := env.write_file(roster))
-    return env.keeper.take(review, review.to_be_named, path)
+    review = env.roster_store.review(path := env.write_file(roster))
+    return env.roster_store.take(review, review.to_be_named, path)
 
 
 def named_in_command(env, roster) -> Roster:
@@ -60,7 +60,7 @@ def named_in_command(env, roster) -> Roster:
 
 def edited_in_place(env, roster) -> Roster:
     env.path.write_bytes(dump(roster))
-    return env.keeper.load()
+    return env.roster_store.load()
 
 
 WAYS = (imported, named_in_command, edited_in_place)
@@ -76,7 +76,7 @@ CASES = [
 @pytest.mark.parametrize("claim", ["no rules", "lower quorum", "other keys"])
 def test_change_that_misstates_the_policy_in_effect_is_refused(tmp_path, kind, way, claim):
     env = in_effect(tmp_path, kind)
-    roster = env.keeper.stored()
+    roster = env.roster_store.stored()
     before, signers = {
         "no rules": (EMPTY_POLICY, ()),
         "lower quorum": (replace(present_terms(roster), to_change=2), THREE[:2]),
@@ -94,7 +94,7 @@ def test_nobody_with_too_few_keys_gets_a_weaker_policy_accepted(case, data):
     kind, way = case
     with TemporaryDirectory() as folder:
         env = in_effect(Path(folder), kind)
-        roster = env.keeper.stored()
+        roster = env.roster_store.stored()
         real = present_terms(roster)
         own = [
             terms(rules, count, *TOO_FEW)
@@ -118,7 +118,7 @@ def test_nobody_with_too_few_keys_gets_a_weaker_policy_accepted(case, data):
 @pytest.mark.parametrize(("kind", "way"), CASES)
 def test_skipped_changes_by_people_who_came_and_went_are_accepted(tmp_path, kind, way):
     env, successors = in_effect(tmp_path, kind), ("stranger", "new")
-    roster = env.keeper.stored()
+    roster = env.roster_store.stored()
     if kind == "unnumbered":
         roster = with_policy_step(roster, EMPTY_POLICY, present_terms(roster))
     roster = with_policy_step(
@@ -133,7 +133,7 @@ def test_skipped_changes_by_people_who_came_and_went_are_accepted(tmp_path, kind
 @pytest.mark.parametrize("kind", ["recorded", "recorded by 0.3.0"])
 def test_full_history_that_starts_after_the_known_policy_is_accepted(tmp_path, kind, way):
     env = in_effect(tmp_path, kind)
-    roster = env.keeper.stored() if way is imported else env.keeper.load()
+    roster = env.roster_store.stored() if way is imported else env.roster_store.load()
     for _ in range(MOST_STEPS):
         roster = with_policy_step(roster, present_terms(roster), terms(SHEET_POLICY), THREE)
     accepted = way(env, with_last_steps(roster, MOST_STEPS))
@@ -143,21 +143,21 @@ def test_full_history_that_starts_after_the_known_policy_is_accepted(tmp_path, k
 
 def test_policy_seen_under_a_new_hsm_does_not_replace_the_one_in_effect(tmp_path):
     env = in_effect(tmp_path, "recorded")
-    env.keeper.cluster = replace(PAYMENTS, hsms=(*PAYMENTS.hsms, "new"))
+    env.roster_store.cluster = replace(PAYMENTS, hsms=(*PAYMENTS.hsms, "new"))
     alias = replace(PAYMENTS, name="Other", ident="", hsms=("new",))
     forged = with_policy_step(
         a_roster(), EMPTY_POLICY, terms(SHEET_POLICY), number=9, cluster=alias
     )
     read_roster(env.write_file(forged), PolicyMemory(env.journal))
-    assert env.keeper.load().policy == STRICTER_POLICY
+    assert env.roster_store.load().policy == STRICTER_POLICY
     with pytest.raises(RefusedError, match="P8"):
         edited_in_place(env, forged)
 
 
 def test_only_roster_of_a_journal_cannot_escape_by_naming_another_cluster(tmp_path):
     env = in_effect(tmp_path, "recorded")
-    env.keeper = RosterFile(env.path, env.journal, is_only=True)
-    assert env.keeper.load().policy == STRICTER_POLICY
+    env.roster_store = RosterFile(env.path, env.journal, is_only=True)
+    assert env.roster_store.load().policy == STRICTER_POLICY
     other = replace(PAYMENTS, ident="other", hsms=())
     with pytest.raises(RefusedError, match="P9"):
         edited_in_place(
@@ -168,7 +168,7 @@ def test_only_roster_of_a_journal_cannot_escape_by_naming_another_cluster(tmp_pa
 def test_forged_policy_that_an_earlier_version_accepted_is_reported(tmp_path):
     env = in_effect(tmp_path, "recorded by 0.3.0")
     forged = with_last_steps(
-        with_policy_step(env.keeper.stored(), EMPTY_POLICY, terms(SHEET_POLICY))
+        with_policy_step(env.roster_store.stored(), EMPTY_POLICY, terms(SHEET_POLICY))
     )
     env.journal.record(JournalEvent.RULES_SEEN, **policy_facts(forged.steps[-1]))
     warning = next(policy_warnings(edited_in_place(env, forged), has_cluster=True))

@@ -10,7 +10,7 @@ from approver_gui.flows.ceremony.operations.admin import (
     CreateUserOperation,
 )
 from approver_gui.flows.cluster.cluster_selection import ClusterJournal
-from approver_gui.flows.cluster.roster_keeper import RosterFile
+from approver_gui.flows.cluster.roster_file import RosterFile
 from approver_gui.flows.people.held_keys import held_key_error
 from approver_gui.flows.people.public_keys import KeyFile, review_keys
 from approver_gui.hsm.types import Role
@@ -33,9 +33,9 @@ def env(tmp_path):
     return env
 
 
-def error_for(env, ident, journal=None):
-    old = env.keeper.load()
-    return held_key_error(old, old.with_key(ident, KEY), ident, journal or env.journal)
+def error_for(env, user_id, journal=None):
+    old = env.roster_store.load()
+    return held_key_error(old, old.with_key(user_id, KEY), user_id, journal or env.journal)
 
 
 def test_every_way_of_adding_a_key_by_hand_refuses_another_users_key(env):
@@ -78,7 +78,7 @@ def test_wrong_assignment_can_be_corrected_until_the_key_has_signed(env, has_sig
 
 def test_key_in_a_policy_is_refused_without_the_journal(env, tmp_path):
     env.desk.log_in()
-    env.keeper.cluster = SheetCluster("", "cluster-1")
+    env.roster_store.cluster = SheetCluster("", "cluster-1")
     env.people.set_policy(Policy(requires_sheet=True), env.flow)
     env.people.remove_key(env.member(USER3_ID), env.flow)
     empty = ClusterJournal(tmp_path / "empty.jsonl", env.clock)
@@ -91,16 +91,16 @@ def test_deleted_users_key_is_refused_for_a_new_user_of_the_same_name(env):
     assert error_for(env, USER3_ID) is None
     env.flow.run(an_unchecked_deletion(), abandon=("release-key",))
     env.flow.run(CreateUserOperation("user3", Role.CRYPTO_USER, password_of("user3")))
-    assert env.keeper.load().members == a_roster().members
+    assert env.roster_store.load().members == a_roster().members
     assert USER3_ID in str(error_for(env, USER3_ID))
 
 
 def test_key_that_was_held_on_another_cluster_is_accepted(env, tmp_path):
     journal = ClusterJournal(tmp_path / "shared.jsonl", env.clock)
     journal.cluster_id = "test"
-    keeper = RosterFile(tmp_path / "test.json", journal)
-    keeper.save(Roster((RosterUser("ann", "admin", key=KEY),)), {"admin/ann"})
-    keeper.save(Roster())
+    roster_file = RosterFile(tmp_path / "test.json", journal)
+    roster_file.save(Roster((RosterUser("ann", "admin", key=KEY),)), {"admin/ann"})
+    roster_file.save(Roster())
     env.keep(a_roster().with_key(USER3_ID, None))
     assert "admin/ann" in str(error_for(env, USER3_ID, journal))
     journal.cluster_id = "production"

@@ -78,10 +78,12 @@ def journal(tmp_path):
 def record(journal, history):
     ceremony = {}
     for name in history.split():
-        act, facts = EVENTS[name]
-        entry = journal.record(act, **facts, **ceremony)
+        event, facts = EVENTS[name]
+        entry = journal.record(event, **facts, **ceremony)
         ceremony = (
-            {"ceremony": entry.seal[:ID_DIGITS]} if act == JournalEvent.OPERATION_FIXED else {}
+            {"ceremony": entry.seal[:ID_DIGITS]}
+            if event == JournalEvent.OPERATION_FIXED
+            else {}
         )
 
 

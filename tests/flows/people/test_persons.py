@@ -11,7 +11,7 @@ from approver_gui.flows.approving.checks.record_checks import (
     asked_facts,
     check_policy_is_current,
 )
-from approver_gui.flows.people.persons import person_warnings, person_words, require_assignable
+from approver_gui.flows.people.persons import person_label, person_warnings, require_assignable
 from approver_gui.flows.people.policy import WantedPolicy
 from approver_gui.journal import JournalEvent
 from approver_gui.tokens import codec
@@ -32,7 +32,7 @@ def env(tmp_path):
 
 
 def adopt(env, policy, *signers, **persons):
-    env.keep(with_persons(env.keeper.load(), **persons))
+    env.keep(with_persons(env.roster_store.load(), **persons))
     return env.change(policy, *signers)
 
 
@@ -80,7 +80,7 @@ def test_policy_of_unnamed_users_stays_usable_and_names_can_be_approved(env):
 
 def test_user_is_shown_with_the_approved_person(env):
     roster = with_persons(adopt(env, REQUIRES_BOB, user3="Bob"), user2="Bob")
-    shown = {it.username: str(person_words(roster, it)) for it in roster.members}
+    shown = {it.username: str(person_label(roster, it)) for it in roster.members}
     assert [name for name, person in shown.items() if person.startswith("Bob")] == ["user3"]
 
 
@@ -91,7 +91,7 @@ def test_naming_is_free_after_the_policy_is_removed(env):
 
 
 @pytest.mark.parametrize(
-    ("persons", "words", "is_looser"),
+    ("persons", "message", "is_looser"),
     [
         ({"user2": "Bob", "user3": "Robert"}, "user2 belongs to Bob instead of Ann", True),
         ({"user1": "Bob"}, "user1, which had no person, belongs to Bob", True),
@@ -101,11 +101,11 @@ def test_naming_is_free_after_the_policy_is_removed(env):
         ({"user2": "Anne", "admin": "Anne"}, "user2 belongs to Anne instead of Ann", False),
     ],
 )
-def test_renewal_shows_each_changed_name(env, persons, words, is_looser):
+def test_renewal_shows_each_changed_name(env, persons, message, is_looser):
     before = {"admin": "Ann", "user2": "Ann", "user3": "Bob"}
     env.keep(with_persons(adopt(env, REQUIRES_BOB, **before), **before | persons))
     change = change_of(env.changing.draft(WantedPolicy(REQUIRES_BOB, "user1")))
-    assert words in str(question(change))
+    assert message in str(question(change))
     assert differences(change.before, change.after)[0].is_looser is is_looser
 
 
@@ -176,4 +176,4 @@ def test_required_approvers_old_key_can_approve_its_successor(env):
         env.change(REQUIRES_BOB, "user1", "user2", "new")
     roster = env.change(REQUIRES_BOB, "user2", "user3")
     persons = {it.name: it.person for it in roster.voters("key-usage", None)}
-    assert (persons["user3"], env.keeper.load()) == ("Bob", roster)
+    assert (persons["user3"], env.roster_store.load()) == ("Bob", roster)

@@ -6,7 +6,7 @@ from dataclasses import replace
 import pytest
 
 from approver_gui.errors import RefusedError
-from approver_gui.flows.cluster.roster_keeper import PolicyMemory
+from approver_gui.flows.cluster.roster_file import PolicyMemory
 from approver_gui.flows.gate.objections import decide
 from approver_gui.flows.people.policy import WantedPolicy, policy_warnings
 from approver_gui.keys.policy import MOST_STEPS
@@ -36,7 +36,7 @@ def test_policy_change_needs_as_many_approvals_as_the_policy_or_cluster_requires
     coordinator.change(STRICTER_POLICY, "user1", "user2", "user3")
     # the cluster's quorum value is unknown here
     coordinator.change(SHEET_POLICY, "user1", "user2", "user3")
-    assert change_of(coordinator.keeper.load().steps[-1].token).after.to_change == 2
+    assert change_of(coordinator.roster_store.load().steps[-1].token).after.to_change == 2
 
 
 def test_policy_change_for_older_policy_or_other_cluster_is_refused(coordinator):
@@ -60,7 +60,7 @@ def test_policy_change_for_older_policy_or_other_cluster_is_refused(coordinator)
         RefusedError, match=r"number 2, but the current policy is number 3\. \(P6\)"
     ):
         coordinator.changing.put_into_force(loose, decide((), "", None))
-    assert coordinator.keeper.load().policy == SHEET_POLICY
+    assert coordinator.roster_store.load().policy == SHEET_POLICY
 
 
 def test_policy_stays_valid_after_its_approvers_leave_roster(coordinator, tmp_path):
@@ -68,18 +68,18 @@ def test_policy_stays_valid_after_its_approvers_leave_roster(coordinator, tmp_pa
     coordinator.change(STRICTER_POLICY, "user2", "user3")
     coordinator.keep(coordinator.without("user2", "user3"))
     other = PolicyEnv(tmp_path / "elsewhere")
-    other.path.write_bytes(dump(coordinator.keeper.load()))
-    assert other.keeper.load().policy == STRICTER_POLICY
+    other.path.write_bytes(dump(coordinator.roster_store.load()))
+    assert other.roster_store.load().policy == STRICTER_POLICY
 
 
 def test_unchanged_legacy_policy_gets_a_version_number_without_approvals(coordinator):
     coordinator.path.write_bytes(dump(replace(a_roster(), policy=STRICTER_POLICY)))
-    (warning,) = policy_warnings(coordinator.keeper.load(), has_cluster=True)
+    (warning,) = policy_warnings(coordinator.roster_store.load(), has_cluster=True)
     assert "can weaken this policy without approvals" in str(warning)
     with pytest.raises(RefusedError, match="0 of the 3 required approvals for this change"):
         coordinator.change(Policy())
     coordinator.change(STRICTER_POLICY)
-    assert coordinator.keeper.load().policy_number == 1
+    assert coordinator.roster_store.load().policy_number == 1
     with pytest.raises(RefusedError, match="of the 3 required approvals"):
         coordinator.change(Policy())
 
@@ -95,7 +95,7 @@ def test_policy_history_is_capped_and_tampering_is_detected(coordinator):
     for number in range(MOST_STEPS + 1):
         policy = replace(SHEET_POLICY, excludes_requester=bool(number % 2))
         coordinator.change(policy, "user2", "user3")
-    roster = coordinator.keeper.load()
+    roster = coordinator.roster_store.load()
     assert (len(roster.steps), roster.policy_number) == (MOST_STEPS, MOST_STEPS + 1)
     assert parse(dump(roster)) == roster
     for steps in ((*roster.steps[:3], roster.steps[-1]), roster.steps[:-1]):
@@ -106,47 +106,49 @@ def test_policy_history_is_capped_and_tampering_is_detected(coordinator):
 
 
 def test_latest_roster_can_be_imported_after_rollback_to_old_copy(coordinator):
-    old = dump(coordinator.keeper.load())
+    old = dump(coordinator.roster_store.load())
     coordinator.change(SHEET_POLICY)
-    latest = coordinator.write_file(coordinator.keeper.load())
+    latest = coordinator.write_file(coordinator.roster_store.load())
     coordinator.path.write_bytes(old)
     with pytest.raises(RefusedError, match="P7"):
-        coordinator.keeper.load()
+        coordinator.roster_store.load()
     with pytest.raises(RefusedError, match="P7"):  # saving with an outdated policy is refused
-        coordinator.keeper.save(a_roster().proved(["crypto-user/user1"], coordinator.clock()))
+        coordinator.roster_store.save(
+            a_roster().proved(["crypto-user/user1"], coordinator.clock())
+        )
     noted = coordinator.journal.path.read_bytes()
     coordinator.journal.set_aside()
     with pytest.raises(RefusedError, match="P7"):
-        coordinator.keeper.load()
+        coordinator.roster_store.load()
     coordinator.journal.path.unlink()  # resets the policy history
-    assert coordinator.keeper.load() == a_roster()
+    assert coordinator.roster_store.load() == a_roster()
     coordinator.journal.path.write_bytes(noted)
-    review = coordinator.keeper.review(latest)
-    coordinator.keeper.take(review, review.to_be_named, latest)
-    assert coordinator.keeper.load().policy == SHEET_POLICY
+    review = coordinator.roster_store.review(latest)
+    coordinator.roster_store.take(review, review.to_be_named, latest)
+    assert coordinator.roster_store.load().policy == SHEET_POLICY
 
 
 def test_review_refuses_a_roster_that_is_outdated_diverged_or_for_another_cluster(
     coordinator, tmp_path
 ):
-    old = coordinator.write_file(coordinator.keeper.load())
+    old = coordinator.write_file(coordinator.roster_store.load())
     coordinator.change(SHEET_POLICY)
     with pytest.raises(RefusedError, match="P7"):
-        coordinator.keeper.review(old)
+        coordinator.roster_store.review(old)
     with pytest.raises(RefusedError, match="policy of Payments, but this cluster is Test"):
-        PolicyEnv(tmp_path / "there", OTHER_CLUSTER).keeper.review(coordinator.path)
+        PolicyEnv(tmp_path / "there", OTHER_CLUSTER).roster_store.review(coordinator.path)
     other = PolicyEnv(tmp_path / "second")
     other.path.write_bytes(dump(replace(a_roster(), policy=SHEET_POLICY)))
-    (change,) = other.keeper.review(coordinator.path).items
-    assert str(change.words) == "The approval policy is unchanged, but its number is now 1."
+    (change,) = other.roster_store.review(coordinator.path).items
+    assert str(change.message) == "The approval policy is unchanged, but its number is now 1."
     other.path.write_bytes(old.read_bytes())
     other.clock.move(seconds=5)
     other.change(STRICTER_POLICY)
     with pytest.raises(RefusedError, match="P8"):
-        other.keeper.review(coordinator.path)
+        other.roster_store.review(coordinator.path)
     other.journal.path.unlink()  # the roster still contains its own policy
     with pytest.raises(RefusedError, match="has forked"):
-        other.keeper.review(coordinator.path)
+        other.roster_store.review(coordinator.path)
 
 
 def test_last_policy_of_cluster_is_found_by_its_hsms(coordinator):
@@ -160,12 +162,13 @@ def test_last_policy_of_cluster_is_found_by_its_hsms(coordinator):
 def test_policy_warnings_report_new_and_missing_approvers(coordinator):
     coordinator.keep(coordinator.without("admin", "officer1", "officer2"))
     coordinator.change(SHEET_POLICY)
-    assert list(policy_warnings(coordinator.keeper.load(), has_cluster=True)) == []
+    assert list(policy_warnings(coordinator.roster_store.load(), has_cluster=True)) == []
     coordinator.keep(
         coordinator.without("user3").with_key("crypto-user/user2", key_of("new").public)
     )
     warnings = [
-        str(warning) for warning in policy_warnings(coordinator.keeper.load(), has_cluster=True)
+        str(warning)
+        for warning in policy_warnings(coordinator.roster_store.load(), has_cluster=True)
     ]
     assert warnings[0].startswith(
         "The approval policy can no longer be changed: it needs 2 approvals"
@@ -177,14 +180,14 @@ def test_required_person_cannot_be_impersonated_by_renaming_another_user(
     coordinator,
 ):
     coordinator.change(Policy(required_persons=frozenset({"Person user3"})))
-    roster, key = coordinator.keeper.load(), key_of("user2").public
+    roster, key = coordinator.roster_store.load(), key_of("user2").public
     coordinator.keep(roster.with_key("crypto-user/user2", key, "Person user3"))
-    voters = coordinator.keeper.load().voters("key-usage", None)
+    voters = coordinator.roster_store.load().voters("key-usage", None)
     assert [voter.person for voter in voters if voter.username == "user2"] == ["Person user2"]
     coordinator.keep(
-        coordinator.keeper.load().with_key("crypto-user/user3", key_of("new").public)
+        coordinator.roster_store.load().with_key("crypto-user/user3", key_of("new").public)
     )
-    warning = str(next(policy_warnings(coordinator.keeper.load(), has_cluster=True)))
+    warning = str(next(policy_warnings(coordinator.roster_store.load(), has_cluster=True)))
     assert warning.startswith("Person user3 must approve any policy change")
 
 
@@ -193,16 +196,18 @@ def test_reset_starts_the_policy_history_again_and_records_why(coordinator, tmp_
     earlier = coordinator.write_file(
         coordinator.change(SHEET_POLICY, "user1", "user2", "user3")
     )
-    other, keeper = PolicyEnv(tmp_path / "other"), coordinator.keeper
+    other, roster_file = PolicyEnv(tmp_path / "other"), coordinator.roster_store
     fresh = other.change(SHEET_POLICY)
     with pytest.raises(RefusedError, match="P9"):
-        PolicyEnv(tmp_path / "there", OTHER_CLUSTER).keeper.review(
+        PolicyEnv(tmp_path / "there", OTHER_CLUSTER).roster_store.review(
             other.path, resets_policy=True
         )
-    keeper.reset_policy(keeper.review(other.path, resets_policy=True), (), other.path, "Lost")
-    assert keeper.load() == fresh
+    roster_file.reset_policy(
+        roster_file.review(other.path, resets_policy=True), (), other.path, "Lost"
+    )
+    assert roster_file.load() == fresh
     assert [entry.text("reason") for entry in coordinator.journal.find("policy_reset")] == [
         "Lost"
     ]
     with pytest.raises(RefusedError, match="P8"):
-        keeper.review(earlier)
+        roster_file.review(earlier)

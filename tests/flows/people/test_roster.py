@@ -43,7 +43,7 @@ def test_key_is_not_added_if_it_is_invalid_a_duplicate_or_its_fingerprint_is_unc
     assert change.kind is ChangeKind.KEY_CHANGED
     with pytest.raises(RefusedError, match="not been confirmed"):
         coordinator.people.accept(review, (), coordinator.flow)
-    assert coordinator.keeper.load() == a_roster()
+    assert coordinator.roster_store.load() == a_roster()
     with pytest.raises(RefusedError, match="already in the roster"):
         coordinator.people.review_key(coordinator.member(USER3_ID), coordinator.pem_of("user3"))
     with pytest.raises(KeyStoreError):
@@ -58,7 +58,7 @@ def test_roster_change_keeps_members_absent_from_cluster(coordinator):
     coordinator.desk.log_in()
     assert "user77" not in [member.username for member in coordinator.desk.state.roster.members]
     coordinator.people.name_person(coordinator.member(USER3_ID), " Ann ", coordinator.flow)
-    assert absent_user in coordinator.keeper.load().members
+    assert absent_user in coordinator.roster_store.load().members
     assert coordinator.member(USER3_ID).person == "Ann"
 
 
@@ -116,14 +116,14 @@ def test_user_status_depends_on_registration_and_roster_key(
 def test_cluster_user_missing_from_the_roster_is_listed_with_a_warning(coordinator):
     members = tuple(member for member in a_roster().members if member.user_id != USER3_ID)
     coordinator.keep(replace(a_roster(), members=members))
-    assert shown(SignedOut(), coordinator.keeper.load()).members == members
+    assert shown(SignedOut(), coordinator.roster_store.load()).members == members
     coordinator.desk.log_in()
     assert coordinator.member(USER3_ID).is_registered
     (warning,) = warnings(coordinator.flow.session.state, coordinator.desk.state.roster)
     assert "registered key for user3 that is not in the roster" in str(warning)
     coordinator.people.name_person(coordinator.member(USER3_ID), "Ann", coordinator.flow)
     named = RosterUser("user3", "crypto-user", "Ann")
-    assert coordinator.keeper.load().members == (*members, named)
+    assert coordinator.roster_store.load().members == (*members, named)
 
 
 KEY = key_of("user1").public
@@ -173,7 +173,7 @@ def test_import_is_recorded_and_refused_if_the_roster_changed_after_the_review(c
     assert people.accept(review, named, coordinator.flow) == people.load() == a_roster()
     assert len(coordinator.journal.find(JournalEvent.ROSTER_IMPORTED)) == 1
     assert refusal(people.accept, review, named, coordinator.flow)[0] == str(
-        coordinator.keeper.changed_meanwhile().title
+        coordinator.roster_store.changed_meanwhile().title
     )
 
 
@@ -207,9 +207,9 @@ def test_required_name_is_assignable_and_shortened_only_without_a_cluster(coordi
     coordinator.path.parent.mkdir(exist_ok=True)
     coordinator.path.write_bytes(dump(replace(a_roster(), policy=policy)))
     arguments = coordinator.member(USER3_ID), "x" * 200, coordinator.flow
-    coordinator.keeper.cluster = PAYMENTS
+    coordinator.roster_store.cluster = PAYMENTS
     assert "required approver's name" in refusal(coordinator.people.name_person, *arguments)[0]
-    coordinator.keeper.cluster = None
+    coordinator.roster_store.cluster = None
     coordinator.people.name_person(*arguments)
     assert coordinator.member(USER3_ID).person == "x" * MAX_PERSON_CHARACTERS
 
@@ -231,7 +231,7 @@ def test_policy_change_lists_the_clusters_users_first(coordinator):
     absent = RosterUser("user77", "crypto-user", "", key_of("user77").public)
     coordinator.keep(replace(a_roster(), members=(*a_roster().members, absent)))
     coordinator.desk.log_in()
-    coordinator.keeper.cluster = PAYMENTS
+    coordinator.roster_store.cluster = PAYMENTS
     roster = coordinator.people.set_policy(Policy(requires_sheet=True), coordinator.flow)
     names = {it.username for it in roster.steps[-1].change.after.people}
     assert names == {it.username for it in a_roster().members}
@@ -241,9 +241,9 @@ def test_adoption_lists_the_clusters_users_and_its_roster_can_be_exported(coordi
     absent = RosterUser("user77", "crypto-user", "", key_of("user77").public)
     coordinator.keep(replace(a_roster(), members=(*a_roster().members, absent)))
     coordinator.desk.log_in()
-    coordinator.keeper.cluster = PAYMENTS
+    coordinator.roster_store.cluster = PAYMENTS
     people, wanted = coordinator.people, WantedPolicy(Policy(requires_sheet=True), "user1")
-    changing = PolicyEditor(coordinator.keeper, coordinator.journal, coordinator.clock)
+    changing = PolicyEditor(coordinator.roster_store, coordinator.journal, coordinator.clock)
     with pytest.raises(RefusedError, match="names user77"):
         people.put_into_force(
             changing, changing.draft(wanted), coordinator.flow, decide((), "", None)

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 import pytest
 
-from approver_gui.flows.people.persons import person_warnings, person_words, require_assignable
+from approver_gui.flows.people.persons import person_label, person_warnings, require_assignable
 from approver_gui.flows.people.policy import (
     WantedPolicy,
     has_rules,
@@ -102,10 +102,10 @@ def test_names_that_await_approval_are_shown():
     roster = with_persons(
         adopted(with_persons(PLAIN, user1="Ann", user3="Bob"), REQUIRES_BOB), user1="Ann"
     )
-    words = [str(person_words(roster, it)) for it in roster.members]
-    assert words == ["Ann", "", "Bob (awaiting approval: no one)"]
+    message = [str(person_label(roster, it)) for it in roster.members]
+    assert message == ["Ann", "", "Bob (awaiting approval: no one)"]
     assert [*map(str, person_warnings(roster))] == [
-        f"The next policy change includes new names. user3: {words[2]}. The new names apply"
+        f"The next policy change includes new names. user3: {message[2]}. The new names apply"
         " once they are approved. Choose Change policy... or run roster policy change."
     ]
 
@@ -218,7 +218,7 @@ def test_sheets_are_required_only_by_a_first_policy(tmp_path):
     wanted = WantedPolicy(SHEET_POLICY, "user1", "", 3)
     for _ in range(2):
         env.changing.create_first(wanted)
-    (step,) = env.keeper.load().steps
+    (step,) = env.roster_store.load().steps
     assert (step.change.after.policy, step.change.after.to_change) == (SHEET_POLICY, 3)
     assert (step.change.requester, step.change.reason) == ("user1", "")
     env.change(Policy(), *NAMES)

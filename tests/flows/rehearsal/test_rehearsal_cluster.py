@@ -87,12 +87,12 @@ def test_generated_rehearsal_secrets_are_unique_and_ascii():
 
 def test_verification_fails_with_root_of_another_cluster(tmp_path):
     ground = RehearsalCluster(tmp_path, cost=FAST_ARGON2)
-    ground.read_papers()
+    ground.read_certificates()
     other = tmp_path / "other"
     other.mkdir()
     root = ground.setup.folder / ROOT_FILE_NAMES[RootOwner.AWS]
     strange = RehearsalCluster(other, cost=FAST_ARGON2)
-    strange.read_papers()
+    strange.read_certificates()
     ground.setup.take_root(RootOwner.AWS, strange.setup.folder / root.name)
     with pytest.raises(RefusedError):
         ground.verify()

@@ -52,13 +52,13 @@ class ChangeHarness:
 
     @property
     def roster(self) -> Roster:
-        return self.flow.services.keeper.load()
+        return self.flow.services.roster_file.load()
 
     def users(self) -> set[str]:
         return {it.username for it in self.flow.read_facts().cluster_state.users} - {"app_user"}
 
     def session(self, name: str):
-        flow = self.flow.at_tool.ceremonies()
+        flow = self.flow.commands.ceremonies()
         flow.session.open_session()
         flow.session.log_in(name, user_config(name).role, password_of(name))
         return flow
@@ -81,14 +81,17 @@ class ChangeHarness:
     def set_policy(self, policy: Policy) -> None:
         services, roster = self.flow.services, self.roster
         members = tuple(replace(it, person=it.username.title()) for it in roster.members)
-        services.keeper.save(replace(roster, members=members))
-        PolicyEditor(services.keeper, services.journal, services.clock).create_first(
+        services.roster_file.save(replace(roster, members=members))
+        PolicyEditor(services.roster_file, services.journal, services.clock).create_first(
             WantedPolicy(policy)
         )
 
     def open(self, change: PeopleChange, shown=(), options=None) -> PeopleRunner:
-        ports, connection = self.setup.site.context().ports, self.setup.plan.target.connection
-        self.runner = PeopleRunner(change, connection, ports, self.drive, options, shown)
+        dependencies, connection = (
+            self.setup.site.context().dependencies,
+            self.setup.plan.target.connection,
+        )
+        self.runner = PeopleRunner(change, connection, dependencies, self.drive, options, shown)
         return self.runner
 
     def until(self, is_wanted, *, restarts: bool = False) -> stops.Progress:

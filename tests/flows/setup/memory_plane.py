@@ -63,8 +63,8 @@ class MemoryPlane:
             raise no(ControlPlaneRefusal.NOT_FOUND)
         return self.now
 
-    def create(self, wish: NewCluster) -> ClusterDescription:
-        return replace(self.described, hsm_type=wish.hsm_type)
+    def create(self, new_cluster: NewCluster) -> ClusterDescription:
+        return replace(self.described, hsm_type=new_cluster.hsm_type)
 
     def create_hsm(self, cluster_id: str, zone: str) -> HsmDescription:
         raise NotImplementedError(cluster_id, zone)
@@ -137,5 +137,5 @@ class FakeWaiter:
         self.now_s += seconds
         return self.cancel_after is not None and len(self.pauses) >= self.cancel_after
 
-    def tell(self, described: ClusterDescription, waited_s: float) -> None:
+    def on_progress(self, described: ClusterDescription, waited_s: float) -> None:
         self.told.append((described.state, waited_s))

@@ -53,7 +53,7 @@ def an_aws_draft(folder: Path, **values: object) -> PlanDraft:
     return a_draft(folder, **(where | values))
 
 
-def ports_of(harness: SetupHarness, aws=None) -> SetupDependencies:
+def dependencies_of(harness: SetupHarness, aws=None) -> SetupDependencies:
     def store(folder):
         return KeyStore(folder, lambda: harness.keyring, harness.clock, FAST_ARGON2, AUTHORITY)
 

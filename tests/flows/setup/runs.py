@@ -85,8 +85,8 @@ class SlowPlane:
             certificates=described.certificates if hsms and hsms[0].state == "ACTIVE" else {},
         )
 
-    def create(self, wish: NewCluster) -> ClusterDescription:
-        self.created.append(wish)
+    def create(self, new_cluster: NewCluster) -> ClusterDescription:
+        self.created.append(new_cluster)
         self._answer("create")
         return self.describe(CLUSTER)
 
@@ -158,12 +158,12 @@ class Run:
         return now() + self.skipped
 
     def new_runner(self) -> SetupRunner:
-        ports, target = self.site.context().ports, self.plan.target
+        dependencies, target = self.site.context().dependencies, self.plan.target
         host = partial(cluster_connection.host, Embedded(self.site.state))
         if self.layout:
             host = partial(Host, self.layout)
-        flow = SetupFlow(target, replace(open_setup(target, ports).services, host=host))
-        runner = SetupRunner(self.plan, ports, self.save_plan, flow=flow)
+        flow = SetupFlow(target, replace(open_setup(target, dependencies).services, host=host))
+        runner = SetupRunner(self.plan, dependencies, self.save_plan, flow=flow)
         runner.use_folder(self.drive)
         return runner
 
@@ -177,7 +177,7 @@ class Run:
         self.runner = self.new_runner()
 
     def changes(self) -> dict[str, int]:
-        return dict(Counter(act for act in self.site.acts() if act in CHANGES))
+        return dict(Counter(event for event in self.site.event_names() if event in CHANGES))
 
     def until(self, kind: type, **fields: object) -> Progress:
         """Answer every stop before the first one of this kind with these fields."""

@@ -41,7 +41,7 @@ def ours(ca_manager):
     return ca_manager.make("ours", secret(), KEYRING, OURS, bits=2048)
 
 
-def acts(journal: Journal, **facts: Fact) -> list[str]:
+def event_names(journal: Journal, **facts: Fact) -> list[str]:
     return [entry.event for entry in journal.find(**facts)]
 
 
@@ -65,7 +65,7 @@ def test_csr_is_signed_only_if_the_signing_can_be_journalled(ca_manager, journal
     (entry,) = [
         entry for entry in journal.find(authority="ours") if entry.event == "csr_signed"
     ]
-    events = acts(journal, key_fingerprint=entry.facts["key_fingerprint"])
+    events = event_names(journal, key_fingerprint=entry.facts["key_fingerprint"])
     assert events == ["csr_signing_begun", "csr_signed"]
     assert len(str(entry.facts["request"])) == 64
     for event in ("csr_signing_begun", "csr_signed"):
@@ -133,7 +133,7 @@ def test_incomplete_ca_rejects_a_certificate_for_another_key(
     ca_info = ca_manager.complete("ours", secret(), OURS)
 
     assert ca_manager.inventory().ca_infos == (ca_info,)
-    assert acts(journal, authority="ours") == [
+    assert event_names(journal, authority="ours") == [
         "authority_completion_begun",
         "authority_completion_failed",
         "authority_completion_begun",

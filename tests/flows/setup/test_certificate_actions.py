@@ -23,7 +23,7 @@ from approver_gui.errors import (
     RefusedError,
     WrongPassphraseError,
 )
-from approver_gui.files import locked
+from approver_gui.filesystem import locked
 from approver_gui.flows.setup.authority_management import AuthorityManager
 from approver_gui.flows.setup.facts import InitialisationAttempt
 from approver_gui.flows.setup.flow import SetupFlow
@@ -36,7 +36,7 @@ from tests.cluster.authority_harness import a_request, refused
 from tests.cluster.certificate_builders import DAY, certificates, csr, key, of_length, signed_by
 from tests.cluster.intermediates import an_intermediate, with_intermediates
 from tests.flows.cluster_harness import unknown_outcome
-from tests.flows.setup.harness import REASON, Killed, SetupHarness, standing
+from tests.flows.setup.harness import REASON, Killed, SetupHarness, step_status
 from tests.flows.setup.memory_plane import unreachable
 from tests.flows.setup.stage import next_step
 from tests.hsm.embedded import owned
@@ -58,8 +58,8 @@ def folder_contents(env: SetupHarness) -> dict[str, bytes]:
 
 
 def test_unknown_roots_cause_a_stop_until_their_fingerprints_are_confirmed(env):
-    facts = env.flow().fetch_papers()
-    assert view(facts, SetupStep.VERIFY).standing is StepStatus.STOPPED
+    facts = env.flow().fetch_certificates()
+    assert view(facts, SetupStep.VERIFY).status is StepStatus.STOPPED
     refused("cannot be accepted", lambda: env.refreshed_flow().accept_doubts(REASON))
     with pytest.raises(RefusedError, match="fingerprint does not match"):
         env.refreshed_flow().confirm_root(RootOwner.AWS, "00" * 32)
@@ -67,7 +67,7 @@ def test_unknown_roots_cause_a_stop_until_their_fingerprints_are_confirmed(env):
     refused("not verified", lambda: env.refreshed_flow().sign_csr(secret()))
     env.confirm_roots()
     env.confirm_roots()
-    assert env.acts().count("root_confirmed") == len(RootOwner)
+    assert env.event_names().count("root_confirmed") == len(RootOwner)
 
 
 def test_replacing_a_confirmed_root_certificate_causes_a_stop(env):
@@ -76,11 +76,11 @@ def test_replacing_a_confirmed_root_certificate_causes_a_stop(env):
     other.write_bytes(owned.issuer("Rehearsal cloud root of an embedded cluster"))
     facts = env.refreshed_flow().take_root(RootOwner.AWS, other)
     assert facts.stops
-    assert env.acts()[-1] == "papers_taken"
+    assert env.event_names()[-1] == "papers_taken"
 
 
 def test_certificates_can_be_imported_from_files_folders_and_pasted_text(env, tmp_path):
-    env.flow().fetch_papers()
+    env.flow().fetch_certificates()
     contents, cluster, folder = folder_contents(env), env.cluster_id, tmp_path / "stick"
 
     def elsewhere(home: str) -> SetupFlow:
@@ -111,7 +111,7 @@ def test_setup_keeps_the_intermediate_of_a_hardware_certificate(env, tmp_path):
 
 
 def test_renamed_and_reencoded_certificate_files_are_normalised_on_import(env, tmp_path):
-    env.flow().fetch_papers()
+    env.flow().fetch_certificates()
     contents = folder_contents(env)
     csr, hsm = (f"{env.cluster_id}_{kind}" for kind in ("ClusterCsr.csr", "HsmCertificate.crt"))
     for name in (csr, hsm):
@@ -157,17 +157,17 @@ def test_import_stores_nothing_if_any_file_is_invalid(env, tmp_path, names, erro
 def test_fetching_certificates_is_refused_before_first_hsm(tmp_path):
     env = SetupHarness(tmp_path, hsms=0)
     assert next_step(env.flow().read_facts()) is SetupStep.CLUSTER
-    refused("has no certificates", lambda: env.flow().fetch_papers())
+    refused("has no certificates", lambda: env.flow().fetch_certificates())
 
 
 def test_accepting_a_warning_needs_a_reason_and_unchanged_certificates(env):
-    env.flow().fetch_papers()
+    env.flow().fetch_certificates()
     env.confirm_roots()
     env.clock.move(days=365 * 40)  # everything has expired
     flow = env.refreshed_flow()
     assert flow.facts.open_doubts
     assert not flow.facts.stops
-    assert view(flow.facts, SetupStep.VERIFY).standing is StepStatus.NEXT
+    assert view(flow.facts, SetupStep.VERIFY).status is StepStatus.NEXT
     root = flow.folder / "AWS_CloudHSM_Root-G1.crt"
     shown = root.read_bytes()
     root.write_bytes(owned.issuer("Rehearsal cloud root of an embedded cluster"))
@@ -176,11 +176,11 @@ def test_accepting_a_warning_needs_a_reason_and_unchanged_certificates(env):
     refused(
         "To accept a warning, give a reason", lambda: env.refreshed_flow().accept_doubts("  ")
     )
-    assert "doubts_accepted" not in env.acts()
+    assert "doubts_accepted" not in env.event_names()
     assert env.refreshed_flow().accept_doubts(REASON, {"C99"}).open_doubts
     assert not env.refreshed_flow().accept_doubts(REASON).open_doubts
     env.refreshed_flow().accept_doubts("another reason")
-    assert env.acts().count("doubts_accepted") == 1
+    assert env.event_names().count("doubts_accepted") == 1
     assert REASON in str(view(env.flow().read_facts(), SetupStep.VERIFY).proven)
 
 
@@ -255,7 +255,7 @@ def test_issuer_cannot_be_changed_after_the_csr_is_signed(env, tmp_path):
     other = tmp_path / "other.crt"
     other.write_bytes(owned.issuer("Another", key="another"))
     facts = env.refreshed_flow().take_issuer(other)
-    assert view(facts, SetupStep.SIGN).standing is StepStatus.STOPPED
+    assert view(facts, SetupStep.SIGN).status is StepStatus.STOPPED
     refused("", lambda: env.refreshed_flow().initialise(env.cluster_id))
     assert env.plane.asked == []
     env.refreshed_flow().choose_authority("ours")
@@ -269,7 +269,7 @@ def test_issuer_cannot_be_changed_after_the_csr_is_signed(env, tmp_path):
 class CaMachine:
     """A second computer with the CA, and a USB drive that contains the CSR."""
 
-    def __init__(self, folder: Path, *, has_papers: bool) -> None:
+    def __init__(self, folder: Path, *, has_certificates: bool) -> None:
         for name in ("theirs", "ca"):
             (folder / name).mkdir()
         theirs = SetupHarness(folder / "theirs")
@@ -277,7 +277,7 @@ class CaMachine:
         self.cluster_id, self.drive = theirs.cluster_id, folder / "stick"
         self.drive.mkdir()
         self.request = self.drive / f"{self.cluster_id}_ClusterCsr.csr"
-        theirs.refreshed_flow().save_request(self.request, with_papers=has_papers)
+        theirs.refreshed_flow().save_request(self.request, with_certificates=has_certificates)
         own = inspect_csr(self.request.read_bytes()).key_fingerprint
         self.key_words = " ".join(to_pgp_words(own)[:12])
         self.desk = SetupHarness(folder / "ca", hsms=None)
@@ -301,7 +301,7 @@ class CaMachine:
 
 
 def test_csr_with_certificates_is_verified_on_ca_computer(tmp_path):
-    ca = CaMachine(tmp_path, has_papers=True)
+    ca = CaMachine(tmp_path, has_certificates=True)
     flow = ca.taken()
     with pytest.raises(RefusedError, match="not verified"):  # the roots are not confirmed yet
         flow.sign_csr(secret(), ca.key_words)
@@ -314,17 +314,17 @@ def test_csr_with_certificates_is_verified_on_ca_computer(tmp_path):
     ):
         (tmp_path / name).write_bytes(flow.files.read(place))
 
-    assert view(facts, SetupStep.SIGN).standing is StepStatus.DONE
+    assert view(facts, SetupStep.SIGN).status is StepStatus.DONE
     output = openssl("verify", "-CAfile", *(str(tmp_path / name) for name in SIGNED))
     assert output.endswith(b"OK\n")
 
 
 def test_csr_without_certificates_is_signed_after_key_comparison(tmp_path):
-    ca = CaMachine(tmp_path, has_papers=False)
+    ca = CaMachine(tmp_path, has_certificates=False)
     flow = ca.taken()
     refused("not verified", lambda: flow.sign_csr(secret()))
     refused("different key", lambda: flow.sign_csr(secret(), "yes"))
-    assert "signature_asked" not in ca.desk.acts()
+    assert "signature_asked" not in ca.desk.event_names()
 
     assert flow.sign_csr(secret(), ca.key_words).signed
 
@@ -333,18 +333,18 @@ def test_csr_without_certificates_is_signed_after_key_comparison(tmp_path):
     refused("not verified", lambda: flow.begin_by_hand(ca.cluster_id))
 
 
-@pytest.mark.parametrize("has_papers", [True, False])
-def test_swapped_csr_with_same_subject_is_refused(tmp_path, has_papers):
-    ca = CaMachine(tmp_path, has_papers=has_papers)
+@pytest.mark.parametrize("has_certificates", [True, False])
+def test_swapped_csr_with_same_subject_is_refused(tmp_path, has_certificates):
+    ca = CaMachine(tmp_path, has_certificates=has_certificates)
     ca.swap()
     flow = ca.taken()
 
     refused("different key", lambda: flow.sign_csr(secret(), ca.key_words))
-    assert "signature_asked" not in ca.desk.acts()
+    assert "signature_asked" not in ca.desk.event_names()
 
 
 def test_csr_is_refused_if_an_incomplete_certificate_set_shows_a_different_key(tmp_path):
-    ca = CaMachine(tmp_path, has_papers=True)
+    ca = CaMachine(tmp_path, has_certificates=True)
     ca.swap()
     (ca.drive / "AWS_CloudHSM_Root-G1.crt").unlink()
     flow = ca.taken()
@@ -358,7 +358,7 @@ def test_saving_csr_with_certificates_writes_nothing_if_a_file_exists(env, tmp_p
     (tmp_path / "liquid_security_certificate.crt").write_bytes(b"somebody's")
 
     with pytest.raises(FileAccessError, match="liquid_security"):
-        env.refreshed_flow().save_request(tmp_path / "a.csr", with_papers=True)
+        env.refreshed_flow().save_request(tmp_path / "a.csr", with_certificates=True)
 
     left = {path.name for path in tmp_path.iterdir() if path.suffix in {".csr", ".crt"}}
     assert left == {"liquid_security_certificate.crt"}
@@ -388,7 +388,7 @@ def forge_certificate(env) -> None:
 def replace_csr(env) -> None:
     described = next(iter(env.plane.clusters()))
     others = {**described.certificates, CertificateRole.CSR: a_request()}
-    env.plane.tells = replace(described, certificates=others)
+    env.plane.overriding_description = replace(described, certificates=others)
 
 
 @pytest.mark.parametrize(
@@ -407,7 +407,7 @@ def test_initialisation_is_refused_for_wrong_id_forged_certificate_or_new_csr(
     for action in (env.refreshed_flow().initialise, env.refreshed_flow().begin_by_hand):
         refused(message, partial(action, typed or env.cluster_id))
     assert env.plane.asked == []
-    assert "initialisation_begun" not in env.acts()
+    assert "initialisation_begun" not in env.event_names()
 
 
 def test_failed_initialisation_is_retried_only_after_checking_cluster_state(env):
@@ -423,7 +423,7 @@ def test_failed_initialisation_is_retried_only_after_checking_cluster_state(env)
     env.plane.before["initialise"] = unknown_outcome()  # the request never reaches the cluster
     with pytest.raises(HsmOutcomeUnknownError):
         env.refreshed_flow().initialise(env.cluster_id)
-    assert standing(env, SetupStep.INITIALISE) is StepStatus.NEXT
+    assert step_status(env, SetupStep.INITIALISE) is StepStatus.NEXT
     flow = env.refreshed_flow()
     env.plane.silent = unreachable()
     with pytest.raises(HsmUnreachableError):  # no retry without checking the state
@@ -438,7 +438,7 @@ def test_failed_initialisation_is_retried_only_after_checking_cluster_state(env)
     with pytest.raises(HsmOutcomeUnknownError):
         flow.initialise(env.cluster_id)
     assert flow.facts.is_ours
-    assert standing(env, SetupStep.INITIALISE) is StepStatus.DONE
+    assert step_status(env, SetupStep.INITIALISE) is StepStatus.DONE
     env.refreshed_flow().initialise(env.cluster_id)
     assert env.plane.asked == ["initialise"] * 3
     assert env.flow().read_facts().noted.attempt is InitialisationAttempt.DONE
@@ -462,17 +462,17 @@ def test_manual_initialisation_is_done_once_the_cluster_certificate_is_imported(
     refused("set up manually", lambda: env.by_hand().initialise(env.cluster_id))
     flow = env.by_hand()
     facts = flow.begin_by_hand(env.cluster_id)
-    assert view(facts, SetupStep.INITIALISE).standing is StepStatus.NEXT
+    assert view(facts, SetupStep.INITIALISE).status is StepStatus.NEXT
     noted = env.by_hand().begin_by_hand(env.cluster_id).noted
     assert noted.attempt is InitialisationAttempt.UNKNOWN
-    assert env.acts().count("initialisation_begun") == 1
+    assert env.event_names().count("initialisation_begun") == 1
     folder = flow.folder
     signed_pem = (folder / f"{env.cluster_id}_CustomerHsmCertificate.crt").read_bytes()
     env.plane.initialise(env.cluster_id, signed_pem, (folder / "customerCA.crt").read_bytes())
-    assert view(env.by_hand().read_facts(), SetupStep.INITIALISE).standing is StepStatus.NEXT
+    assert view(env.by_hand().read_facts(), SetupStep.INITIALISE).status is StepStatus.NEXT
     facts = env.by_hand().take_pasted(CertificateRole.CLUSTER, signed_pem.decode())
     done = view(facts, SetupStep.INITIALISE)
-    assert done.standing is StepStatus.DONE
+    assert done.status is StepStatus.DONE
     assert "trust the person who supplied it" in str(done.proven)
     assert next_step(env.by_hand().place_at_host()) is SetupStep.ACTIVATE
 
@@ -485,7 +485,7 @@ def test_setup_reports_a_stop_if_the_cluster_was_initialised_by_another_ca(env):
     signed_pem = owned.signed(csr, "Stranger", key="stranger")
     env.plane.initialise(env.cluster_id, signed_pem, other_issuer)
     facts = env.flow().read_facts()
-    assert view(facts, SetupStep.INITIALISE).standing is StepStatus.STOPPED
+    assert view(facts, SetupStep.INITIALISE).status is StepStatus.STOPPED
     refused("", lambda: env.refreshed_flow().initialise(env.cluster_id))
     assert env.plane.asked == ["initialise"]
 
@@ -500,14 +500,14 @@ def test_host_preparation_shows_plan_and_backs_up_existing_certificate(env):
     )
     assert str(place) in env.refreshed_flow().host_plan().steps[0].line
     facts = env.refreshed_flow().place_at_host()
-    assert view(facts, SetupStep.HOST).standing is StepStatus.DONE
+    assert view(facts, SetupStep.HOST).status is StepStatus.DONE
     contents = [path.read_bytes() for path in env.folder.glob("the.cluster.customerCA*")]
     assert owned.issuer("Another") in contents
     assert place.read_bytes() != owned.issuer("Another")
     (env.refreshed_flow().folder / "customerCA.crt").write_bytes(owned.issuer("Another"))
     with pytest.raises(RefusedError, match="different issuing certificate"):
         env.refreshed_flow().place_at_host()  # the certificate is not the cluster's issuer
-    assert env.acts().count("host_preparation_begun") == 1
+    assert env.event_names().count("host_preparation_begun") == 1
 
 
 class HostInMemory:
@@ -518,7 +518,7 @@ class HostInMemory:
     def __init__(self) -> None:
         self.there: bytes | None = None
         self.configured: list[str] = []
-        self.trouble: Exception | None = None
+        self.error: Exception | None = None
 
     def read_back(self) -> bytes | None:
         return self.there
@@ -528,33 +528,33 @@ class HostInMemory:
         return CertificateInstalled(self.certificate_path)
 
     def configure(self, address: str) -> ToolConfigured:
-        if self.trouble:
-            raise self.trouble
+        if self.error:
+            raise self.error
         self.configured.append(address)
         return ToolConfigured(f"configure-cli -a {address}", "Done.")
 
 
 def test_cloudhsm_cli_is_configured_only_with_valid_ip_address(env):
     env.initialised()
-    host, events = HostInMemory(), env.acts()
+    host, events = HostInMemory(), env.event_names()
     flow = SetupFlow(env.target, replace(env.services(), host=lambda: host))
     flow.read_facts()
     refused("not an IP address", lambda: flow.place_at_host("-a $(id)"))
-    assert (host.there, env.acts()) == (None, events)
+    assert (host.there, env.event_names()) == (None, events)
 
-    host.trouble = unreachable()
+    host.error = unreachable()
     with pytest.raises(HsmUnreachableError):
         flow.place_at_host("10.0.0.4")
-    assert env.acts()[-2:] == ["certificate_placed", "host_preparation_refused"]
+    assert env.event_names()[-2:] == ["certificate_placed", "host_preparation_refused"]
     known = view(flow.read_facts(), SetupStep.HOST)  # installed but not configured
     assert "was read back" in str(known.proven)
-    assert known.standing is StepStatus.NEXT
+    assert known.status is StepStatus.NEXT
 
-    host.trouble = None
+    host.error = None
     flow.place_at_host("10.0.0.4")
     assert host.configured == ["10.0.0.4"]
-    assert len(flow.said) == 2
-    assert env.acts()[-2:] == ["certificate_placed", "tool_configured"]
+    assert len(flow.notes) == 2
+    assert env.event_names()[-2:] == ["certificate_placed", "tool_configured"]
     assert flow.facts.at_host.is_ours
 
 
@@ -619,7 +619,7 @@ def test_pasted_cluster_certificate_does_not_prove_initialisation(env):
     env.signed()
     claimed = signed_place(env).read_bytes().decode()
     facts = env.refreshed_flow().take_pasted(CertificateRole.CLUSTER, claimed)
-    assert view(facts, SetupStep.INITIALISE).standing is StepStatus.NEXT
+    assert view(facts, SetupStep.INITIALISE).status is StepStatus.NEXT
     assert env.refreshed_flow().initialise(env.cluster_id).is_ours
     assert env.plane.asked == ["initialise"]
 
@@ -628,9 +628,11 @@ def test_setup_reports_a_stop_if_the_cluster_certificate_is_for_another_csr(env)
     env.initialised()
     described = next(iter(env.plane.clusters()))
     others = owned.signed(a_request(), "Our authority")
-    env.plane.tells = replace(described, certificates={CertificateRole.CLUSTER: others})
+    env.plane.overriding_description = replace(
+        described, certificates={CertificateRole.CLUSTER: others}
+    )
     known = view(env.flow().read_facts(), SetupStep.INITIALISE)
-    assert known.standing is StepStatus.STOPPED
+    assert known.status is StepStatus.STOPPED
     assert "does not match its CSR" in str(known.missing)
 
 

@@ -19,7 +19,7 @@ from approver_gui.errors import (
     JournalError,
     RefusedError,
 )
-from approver_gui.files import locked
+from approver_gui.filesystem import locked
 from approver_gui.flows.cluster.cluster_connection import Local
 from approver_gui.flows.cluster.embedded_cluster import ZONE
 from approver_gui.flows.setup.cluster_actions import (
@@ -65,7 +65,7 @@ def test_setup_creates_a_cluster_adds_an_hsm_and_deletes_the_cluster(tmp_path):
     assert flow.tear_down(plan, cluster_id, lambda _s: False, lambda _description, _s: None)
     assert next_step(flow.facts) is SetupStep.CLUSTER
     assert flow.facts.cluster_id == ""
-    events = env.acts()
+    events = env.event_names()
     assert [events.count(event) for event in ("cluster_created", "hsm_created")] == [1, 1]
     assert env.plane.asked == ["create", "create_hsm"]
 
@@ -100,7 +100,7 @@ def test_cluster_created_with_invalid_id_is_reported_as_outcome_unknown(tmp_path
     with pytest.raises(HsmOutcomeUnknownError) as caught:
         flow.create_cluster(NewCluster("hsm2m.medium", ("subnet-1",)))
     assert "do not create another one" in str(caught.value.hint)
-    assert env.acts()[-2:] == ["cluster_creation_begun", "cluster_creation_unknown"]
+    assert env.event_names()[-2:] == ["cluster_creation_begun", "cluster_creation_unknown"]
     assert flow.target.cluster_id == ""
 
 
@@ -127,7 +127,7 @@ def test_unreachable_control_plane_stops_step_and_adds_no_hsm(env):
     flow = env.refreshed_flow()
     env.plane.silent = unreachable()
     stopped = view(env.flow().read_facts(), SetupStep.CLUSTER)
-    assert stopped.standing is StepStatus.STOPPED
+    assert stopped.status is StepStatus.STOPPED
     assert "No network" in str(stopped.missing)
     with pytest.raises(HsmUnreachableError):
         flow.create_hsm(ZONE)
@@ -142,9 +142,9 @@ def test_wait_returns_immediately_if_the_cluster_has_no_pending_change(env):
     )
     assert states == ["UNINITIALIZED"]
     assert next_step(facts) is SetupStep.PAPERS
-    env.plane.tells = replace(facts.described, cluster_id="../../elsewhere")
+    env.plane.overriding_description = replace(facts.described, cluster_id="../../elsewhere")
     facts = env.flow().read_facts()
-    assert view(facts, SetupStep.CLUSTER).standing is StepStatus.STOPPED
+    assert view(facts, SetupStep.CLUSTER).status is StepStatus.STOPPED
     assert facts.cluster_id == ""
 
 
@@ -156,16 +156,16 @@ def test_local_refresh_sends_no_requests_to_the_cluster(env):
     assert flow.read_local_facts() == flow.facts
     assert len(env.asked) == count
     flow.abort()
-    assert view(flow.read_facts(), SetupStep.HOST).standing is StepStatus.DONE
+    assert view(flow.read_facts(), SetupStep.HOST).status is StepStatus.DONE
     env.faults[ListUsers] = fail_before(unreachable())
     host = view(env.flow().read_facts(), SetupStep.HOST)
-    assert host.standing is StepStatus.NEXT
+    assert host.status is StepStatus.NEXT
     assert "No network" in str(host.missing)
 
 
 def test_actions_are_refused_without_valid_cluster(tmp_path):
     env = SetupHarness(tmp_path, hsms=None)
-    refused("No cluster has been chosen", lambda: env.flow().save_wishes(CLUSTER_CONFIG))
+    refused("No cluster has been chosen", lambda: env.flow().save_config(CLUSTER_CONFIG))
     refused("has not been checked yet", lambda: env.flow().report())
     refused(
         "not a cluster ID",
@@ -191,7 +191,7 @@ def test_aws_cluster_can_be_chosen_from_the_cluster_list(env):
     refused("not a cluster ID", lambda: flow.choose_cluster("cluster-../x"))
     plane.breaks["describe"] = no(ControlPlaneRefusal.ACCESS_DENIED)
     stopped = view(at_aws(env, plane, CLUSTER).read_facts(), SetupStep.CLUSTER)
-    assert stopped.standing is StepStatus.STOPPED
+    assert stopped.status is StepStatus.STOPPED
     assert "It says no." in str(stopped.missing)
 
 
@@ -200,7 +200,7 @@ def test_manual_setup_does_not_use_control_plane(env):
     assert flow.clusters() == ()
     with pytest.raises(RefusedError, match="set up manually"):
         flow.create_cluster(NewCluster("hsm2m.medium", ("subnet-1",)))
-    assert view(flow.read_facts(), SetupStep.CLUSTER).standing is StepStatus.PASSED
+    assert view(flow.read_facts(), SetupStep.CLUSTER).status is StepStatus.PASSED
 
 
 # --- Waiting for a cluster ---------------------------------------------------------------
@@ -253,7 +253,7 @@ def wait(plane, waiter, **other):
         CLUSTER,
         is_uninitialised,
         pause=waiter.pause,
-        tell=waiter.tell,
+        on_progress=waiter.on_progress,
         clock_s=waiter,
         **other,
     )
@@ -345,14 +345,14 @@ class TeardownHarness:
         waiter = FakeWaiter()
         waiter.cancel_after = self.waiter.cancel_after
         self.waiter = waiter
-        step = TearDown(self.plane, self.journal, waiter.pause, waiter.tell)
+        step = TearDown(self.plane, self.journal, waiter.pause, waiter.on_progress)
         return step.go(shown or plan(self.plane.described), typed)
 
     def entries(self):
         """Return the journal's entries, except the initial one."""
         return examine(self.journal.path).entries[1:] if self.journal.path.exists() else ()
 
-    def acts(self):
+    def event_names(self):
         return [entry.event for entry in self.entries()]
 
 
@@ -379,7 +379,7 @@ def test_deletion_plan_lists_which_resources_are_deleted_and_which_are_kept():
 def test_teardown_deletes_hsms_in_order_and_then_cluster(teardown):
     assert teardown.go(f" {CLUSTER}\n")  # whitespace around the ID is ignored
     assert teardown.plane.asked == ["hsm-1", "hsm-2", CLUSTER]
-    assert teardown.acts() == ALL_EVENTS
+    assert teardown.event_names() == ALL_EVENTS
     assert [
         dict(entry.facts) for entry in teardown.entries() if entry.event == "hsm_deleted"
     ] == [
@@ -393,7 +393,7 @@ def test_teardown_deletes_hsms_in_order_and_then_cluster(teardown):
 def test_teardown_deletes_nothing_if_typed_id_differs(teardown, typed):
     refused("nothing was deleted", lambda: teardown.go(typed))
     assert teardown.plane.asked == []
-    assert teardown.acts() == []
+    assert teardown.event_names() == []
 
 
 def test_teardown_deletes_nothing_if_hsm_was_added_after_plan(teardown):
@@ -409,7 +409,7 @@ def test_teardown_of_already_deleted_cluster_succeeds(teardown):
     shown = plan(teardown.plane.now)
     teardown.plane.now = None
     assert teardown.go(shown=shown)
-    assert teardown.acts() == []
+    assert teardown.event_names() == []
 
 
 def test_teardown_waits_for_hsm_being_deleted_in_any_cluster_state(tmp_path):
@@ -435,7 +435,7 @@ def test_cancelled_teardown_resumes_where_it_stopped(teardown, pauses):
     teardown.waiter.cancel_after = None
     assert teardown.go()
     assert teardown.plane.asked == ["hsm-1", "hsm-2", CLUSTER]
-    assert teardown.acts() == ALL_EVENTS
+    assert teardown.event_names() == ALL_EVENTS
 
 
 @pytest.mark.parametrize("what", ["hsm-1", "hsm-2", CLUSTER])
@@ -444,11 +444,11 @@ def test_teardown_error_is_journalled_and_teardown_can_resume(teardown, what):
         teardown.plane.breaks[what] = error
         with pytest.raises(type(error)):
             teardown.go()
-        assert teardown.acts()[-1].endswith("deletion_refused")
+        assert teardown.event_names()[-1].endswith("deletion_refused")
     teardown.plane.loses_answer_of = what
     with pytest.raises(HsmOutcomeUnknownError):
         teardown.go()
-    assert teardown.acts()[-1].endswith("deletion_unknown")
+    assert teardown.event_names()[-1].endswith("deletion_unknown")
     assert teardown.go()
     assert teardown.plane.asked == ["hsm-1", "hsm-2", CLUSTER]
 

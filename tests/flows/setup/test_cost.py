@@ -14,7 +14,7 @@ from approver_gui.flows.setup.cost import (
     price_of,
     read_meter,
     reminder,
-    reminder_words,
+    reminder_message,
 )
 from approver_gui.journal import Journal, examine
 from approver_gui.settings import Settings
@@ -39,9 +39,9 @@ class JournalBuilder:
         self.clock = Clock()
         self.journal = Journal(folder / "journal.jsonl", self.clock)
 
-    def record(self, hours, act, cluster=CLUSTER, **facts):
+    def record(self, hours, event, cluster=CLUSTER, **facts):
         self.clock.now = at(hours)
-        self.journal.record(act, cluster=cluster, **facts)
+        self.journal.record(event, cluster=cluster, **facts)
         return self
 
     @property
@@ -56,7 +56,7 @@ def journal_builder(tmp_path):
 
 def test_price_comes_from_settings_and_names_source_and_date():
     assert Price(Decimal("1.5"), "EUR", "2026-11-25") == PRICE
-    text = str(PRICE.words())
+    text = str(PRICE.message())
     for part in ("1.5 EUR", "AWS CloudHSM pricing page", "your region", "2026-11-25"):
         assert part in text
     other = price_of(Settings().with_price("2.0625", "USD", "2027-01-31"))
@@ -68,9 +68,9 @@ def test_cost_is_zero_without_hsms_and_unknown_without_a_cluster_description():
     assert (meter.since, meter.running, meter.hsm_hours) == (None, 0, 0)
     assert str(meter.cost) == "0.00"
     assert reminder(meter, 8, None) is None
-    assert "incurs no further charges" in str(meter.words())
+    assert "incurs no further charges" in str(meter.message())
     unknown = read_meter(CLUSTER, None, (), PRICE, at(3))
-    assert str(unknown.words()).startswith(f"The cost of {CLUSTER} is unknown")
+    assert str(unknown.message()).startswith(f"The cost of {CLUSTER} is unknown")
 
 
 @pytest.mark.parametrize(
@@ -151,7 +151,7 @@ def test_meter_falls_back_to_the_journal_if_there_is_no_cluster_description(jour
 def test_meter_omits_unknown_periods_and_reports_incomplete_estimate(journal_builder):
     without = read_meter(CLUSTER, described("hsm-1", created_at=None), (), PRICE, at(3))
     assert (without.spans, without.is_complete) == ((), False)
-    assert "is unknown, because" in str(without.words())
+    assert "is unknown, because" in str(without.message())
     journal_builder.record(0, "hsm_created", hsm="hsm-1")
     elsewhere = read_meter(CLUSTER, described(), journal_builder.entries, PRICE, at(3))
     assert (elsewhere.spans, elsewhere.is_complete) == ((), False)
@@ -168,11 +168,13 @@ def test_amounts_are_rounded_to_cents():
 
 def test_summary_shows_start_time_hsm_count_and_cost():
     meter = read_meter(CLUSTER, described("hsm-1", "hsm-2"), (), PRICE, at(10))
-    text = str(meter.words())
+    text = str(meter.message())
     for part in (CLUSTER, "2026-03-14 08:00 UTC", "2 HSMs", "20 HSM-hours", "30.00 EUR"):
         assert part in text
     assert "Each day costs 72.00 EUR" in text
-    assert str(reminder_words(meter)) == f"{text} Delete the cluster if you no longer need it."
+    assert (
+        str(reminder_message(meter)) == f"{text} Delete the cluster if you no longer need it."
+    )
 
 
 @pytest.mark.parametrize(

@@ -17,9 +17,9 @@ from tests.keys.stand_ins import secret
 class KnownRootsManager(AuthorityManager):
     """A manager for which the test cluster's roots are known, as AWS's are in production."""
 
-    def judge_origin(self, csr_pem, papers, trust):
-        roots = TrustedRoots({root: fingerprint(papers.root(root)) for root in RootOwner})
-        return super().judge_origin(csr_pem, papers, roots)
+    def judge_origin(self, csr_pem, certificates, trust):
+        roots = TrustedRoots({root: fingerprint(certificates.root(root)) for root in RootOwner})
+        return super().judge_origin(csr_pem, certificates, roots)
 
 
 @pytest.fixture
@@ -27,7 +27,9 @@ def harness(tmp_path) -> Iterator[SetupHarness]:
     harness = SetupHarness(tmp_path)
     harness.chosen()
     (tmp_path / "drive").mkdir()
-    harness.refreshed_flow().save_request(tmp_path / "drive/request.csr", with_papers=True)
+    harness.refreshed_flow().save_request(
+        tmp_path / "drive/request.csr", with_certificates=True
+    )
     yield harness
     harness.close()
 

@@ -70,7 +70,7 @@ def test_confirmed_roots_and_accepted_warnings_are_read_from_journal(journal):
         "It is known.",
     )
     assert facts.last_seal == last.seal
-    events = [event for _, _, event in facts.acts]
+    events = [event for _, _, event in facts.events]
     assert events == ["setup_begun", "root_confirmed", "doubts_accepted"]
 
 

@@ -72,18 +72,18 @@ def test_generated_key_with_another_label_stops_the_setup_also_after_a_restart(e
     )
     with pytest.raises(RefusedError, match="label 'other' instead of release-key"):
         env.refreshed_flow().make_key(login("user1"))
-    assert view(env.flow().read_facts(), SetupStep.KEY).standing is StepStatus.STOPPED
+    assert view(env.flow().read_facts(), SetupStep.KEY).status is StepStatus.STOPPED
 
 
 @pytest.mark.long
 def test_key_that_was_extractable_keeps_a_warning(env):
     attributes = (("never-extractable", "false"),)
     key = a_key(reference=env.with_key().key.reference, attributes=attributes)
-    for is_extractable, words in (
+    for is_extractable, message in (
         (True, "extractable to false"),
         (False, "extractable earlier"),
     ):
         env.refreshed_flow().take_keys("user1", [replace(key, is_extractable=is_extractable)])
         facts = env.flow().read_facts()
         hsm2m = replace(facts.cluster_state, quorum_values=(("cluster", 1),))
-        assert words in str(view(replace(facts, cluster_state=hsm2m), SetupStep.KEY).warning)
+        assert message in str(view(replace(facts, cluster_state=hsm2m), SetupStep.KEY).warning)

@@ -99,7 +99,7 @@ def execute(run, label, *approvers):
     recognition = ClusterRecognition(run.site.places, run.clock)
     recognition.approach(connection)
     context = execute_command.ExecuteContext(
-        partial(run.site.context().ports.open_hsm, connection),
+        partial(run.site.context().dependencies.open_hsm, connection),
         recognition.journal,
         run.clock,
         run.site.places.roster_file,
@@ -107,7 +107,7 @@ def execute(run, label, *approvers):
         recognition=recognition,
     )
     ended = run_directly(
-        partial(execute_command.run, office=context),
+        partial(execute_command.run, context=context),
         *("execute", "--connect", "embedded:x", "--as", "user1", "--role", "crypto-user"),
         *("--sign", payload, "--key", "release-key", "--out", folder / "signature"),
         *("--mechanism", "ecdsa", "--out-token", token, "--watch", folder, "--wait", 60),

@@ -28,7 +28,7 @@ KEY = key_of("user3").public
 def team_with(folder, admin: RosterUser) -> ChangeHarness:
     team = ChangeHarness(folder)
     roster = team.roster.with_key("crypto-user/user3", KEY, "Bob")
-    team.flow.services.keeper.save(
+    team.flow.services.roster_file.save(
         replace(roster, members=(*roster.members, admin)), [admin.user_id]
     )
     return team

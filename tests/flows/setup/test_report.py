@@ -15,7 +15,15 @@ from approver_gui.journal import FullJournalCheck
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import to_pgp_words
 from tests.flows.setup.harness import USERS, SetupHarness
-from tests.flows.setup.stage import FINISHED, INITIALISED, NEW, NOW, PAPERS, REGISTERED, STOP
+from tests.flows.setup.stage import (
+    CERTIFICATE_FILES,
+    FINISHED,
+    INITIALISED,
+    NEW,
+    NOW,
+    REGISTERED,
+    STOP,
+)
 from tests.hsm.approvers import key_of
 
 TARGET = SetupTarget(choice_by_hand("cluster-abc234"), Local())
@@ -64,11 +72,13 @@ def test_report_shows_a_broken_hash_chain_and_each_fingerprint_in_hex_and_words(
     html = text_of(FINISHED, replace(JOURNAL, breaks=(None,)))
     assert "NO: the hash chain is broken" in html
     assert "3131 3131" in html
-    assert " ".join(to_pgp_words(PAPERS[0].fingerprint)[:8]) in html
+    assert " ".join(to_pgp_words(CERTIFICATE_FILES[0].fingerprint)[:8]) in html
 
 
 def test_report_lists_accepted_warnings_and_confirmed_roots():
-    accepted = AcceptedDoubts(("C8",), NEW.papers_digest, "The renewed root is known.", NOW)
+    accepted = AcceptedDoubts(
+        ("C8",), NEW.certificates_digest, "The renewed root is known.", NOW
+    )
     noted = JournalFacts(acceptances=(accepted,), confirmed_roots=(("aws", "cd" * 32),))
     html = text_of(replace(NEW, noted=noted))
     assert "The renewed root is known." in html
@@ -95,6 +105,6 @@ def test_report_of_a_complete_setup_contains_no_secrets(tmp_path):
     out = tmp_path / "report.html"
     flow.save_report(out, html)
     assert out.read_text() == html
-    assert env.acts()[-1] == "setup_report_saved"
+    assert env.event_names()[-1] == "setup_report_saved"
     with pytest.raises(FileAccessError):
         flow.save_report(out, html)

@@ -8,7 +8,7 @@ import pytest
 
 from approver_gui.flows.ceremony.operations.kinds import NewKeyConfig
 from approver_gui.flows.cluster.known_keys import KeyListing, KeyRecord, KnownKeys
-from approver_gui.flows.setup.cluster_info import checked_key, signing_key
+from approver_gui.flows.setup.action_base import checked_key, signing_key
 from approver_gui.flows.setup.facts import KnownKey
 from approver_gui.journal import Entry, JournalEvent, Task, TaskOutcome, task_event
 
@@ -44,8 +44,8 @@ RECORD = KeyRecord("0xa1", "release", frozenset({"ann"}), frozenset({"bob", "cy"
 )
 def test_checked_key_follows_the_requested_label_and_then_the_reference(events, expected):
     entries = [
-        Entry(number, NOW, act, {"label": label, "key": reference}, "", "")
-        for number, (act, label, reference) in enumerate(events, 1)
+        Entry(number, NOW, event, {"label": label, "key": reference}, "", "")
+        for number, (event, label, reference) in enumerate(events, 1)
     ]
     key = checked_key(entries, CONFIG)
     assert (key and (key.label, key.reference)) == expected

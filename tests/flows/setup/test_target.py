@@ -76,13 +76,13 @@ def test_with_cluster_sets_valid_cluster_id():
 
 
 def test_target_description_names_cluster_and_region():
-    assert str(REHEARSAL.words()) == "embedded cluster (for rehearsals, not an HSM)"
-    assert str(AWS.words()) == "cluster-abc234 in eu-central-1"
-    assert "not yet chosen" in str(SetupTarget(aws("eu-central-1"), Local()).words())
+    assert str(REHEARSAL.label()) == "embedded cluster (for rehearsals, not an HSM)"
+    assert str(AWS.label()) == "cluster-abc234 in eu-central-1"
+    assert "not yet chosen" in str(SetupTarget(aws("eu-central-1"), Local()).label())
     manual = SetupTarget(choice_by_hand(" cluster-abc "), Local())
-    assert str(manual.words()) == "cluster-abc, files transferred manually"
+    assert str(manual.label()) == "cluster-abc, files transferred manually"
     with_region = SetupTarget(choice_by_hand("cluster-abc", " eu-central-1 "), Local())
-    assert str(with_region.words()) == "cluster-abc in eu-central-1, files transferred manually"
+    assert str(with_region.label()) == "cluster-abc in eu-central-1, files transferred manually"
 
 
 def test_target_exposes_region_cluster_id_and_rehearsal_flag():

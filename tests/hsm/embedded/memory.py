@@ -49,7 +49,7 @@ class MemoryHsm(EmbeddedHsm):
 
     def answer(self, request):
         cluster = self.cluster
-        outcome = execute(cluster.state, self.session, request, cluster.world())
+        outcome = execute(cluster.state, self.session, request, cluster.environment())
         cluster.state, self.session = outcome.state, outcome.session
         cluster.log += outcome.log
         return outcome.answer
@@ -82,7 +82,7 @@ class MemoryCluster:
     def clear_faults(self) -> None:
         self.state = replace(self.state, faults=())
 
-    def world(self) -> Environment:
+    def environment(self) -> Environment:
         return Environment(
             self._now,
             self._random,

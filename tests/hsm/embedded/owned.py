@@ -10,7 +10,7 @@ from typing import Any
 from cryptography import x509
 from cryptography.hazmat.primitives.asymmetric.rsa import RSAPrivateKey, generate_private_key
 
-from approver_gui.files import write_atomically
+from approver_gui.filesystem import write_atomically
 from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.embedded.ownership import issuer_place
 from approver_gui.keys import simulated_hardware
@@ -106,7 +106,7 @@ def owned_cluster(path: Path, hsms: int = 2, *, clock: Clock = _now, **how: Any)
 def own(path: Path, clock: Clock = _now) -> None:
     """Initialise a new cluster and install its issuing certificate."""
     with Cluster.open(path, clock=clock) as cluster:
-        ownership = cluster.deed()
+        ownership = cluster.read_ownership()
         assert ownership is not None
         cluster.initialise(signed(ownership.csr), issuer())
     write_atomically(issuer_place(path), issuer(), replace=False)

@@ -172,12 +172,12 @@ def test_mfa_login_and_registration_challenges_are_not_interchangeable(stage, mf
     assert user.refusal(r.AnswerLogIn(file)) == messages.NOTHING_WAITS
 
 
-@pytest.mark.parametrize("act", [r.DeleteUser("user1", CU), r.RemoveMfa("user1", CU)])
+@pytest.mark.parametrize("action", [r.DeleteUser("user1", CU), r.RemoveMfa("user1", CU)])
 def test_mfa_login_fails_if_the_user_is_modified_after_the_challenge_is_issued(
-    stage, mfa_session, act
+    stage, mfa_session, action
 ):
     file = signed(mfa_session.ask(MFA_LOGIN).file, "phone")
-    stage.admin.ask(act)
+    stage.admin.ask(action)
     assert mfa_session.refusal(r.AnswerLogIn(file)) == messages.LOGIN_FAILED
 
 

@@ -20,5 +20,5 @@ def ceremony_ui(logged_in_ui) -> CeremonyDriver:  # noqa: F811
 @pytest.fixture
 def strict(ceremony_ui: CeremonyDriver) -> CeremonyDriver:
     """Return a coordinator whose roster requires sheets."""
-    ceremony_ui.stage.keeper.save(replace(a_roster(), policy=Policy(requires_sheet=True)))
+    ceremony_ui.stage.roster_store.save(replace(a_roster(), policy=Policy(requires_sheet=True)))
     return ceremony_ui

@@ -50,22 +50,22 @@ class CeremonyDriver(CoordinatorEnv):
         (path,) = self.stage.drive.glob(f"*/{name}")
         return path
 
-    def look(self) -> None:
+    def scan(self) -> None:
         """Poll the watched folder twice, because a file is added only once it is stable."""
         for _ in range(2):
-            super().look()
+            super().scan()
 
-    def act(self) -> None:
+    def click_main_button(self) -> None:
         """Click the button that executes the operation."""
-        assert self.page.view.act.isEnabled()
-        self.press(self.page.view.act)
+        assert self.page.view.main_button.isEnabled()
+        self.press(self.page.view.main_button)
 
     # --- Visible state ---
 
     @property
     def ceremony(self) -> Ceremony:
         """The displayed ceremony."""
-        return self.page.board.deed
+        return self.page.page_state.execution
 
     @property
     def headline(self) -> str:

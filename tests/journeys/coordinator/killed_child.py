@@ -27,7 +27,7 @@ from approver_gui.hsm.types import KeyClass, Role
 from approver_gui.journal import Entry, Fact, Journal
 from approver_gui.keys.simulated_keys import ClusterKeys
 from tests.flows.ceremony.executing import execute_ceremony
-from tests.flows.cluster_harness import USERS, MemoryKeeper, a_roster, ecdsa
+from tests.flows.cluster_harness import USERS, MemoryRosterStore, a_roster, ecdsa
 from tests.hsm.approvers import approved
 from tests.hsm.embedded.in_file import FileCluster, FileHsm
 from tests.hsm.harness import an_ec_key, password, register
@@ -77,11 +77,11 @@ class FatalJournal(Journal):
         super().__init__(journal_file(order.folder), now)
         self._order, self._lines = order, 0
 
-    def record(self, act: str, **facts: Fact) -> Entry:
+    def record(self, event: str, **facts: Fact) -> Entry:
         self._lines += 1
         if self._lines == self._order.at and not self._order.is_written:
             die()
-        entry = super().record(act, **facts)
+        entry = super().record(event, **facts)
         if self._lines == self._order.at:
             die()
         return entry
@@ -113,9 +113,9 @@ class ApprovedHsm:
 
 def coordinate(order: Order) -> None:
     """Run a complete ceremony, from opening the session to logging out."""
-    keeper = MemoryKeeper(a_roster())
+    roster_store = MemoryRosterStore(a_roster())
     flow = CoordinatorFlow(
-        CeremonySession(lambda: ApprovedHsm(order), FatalJournal(order), now, keeper)
+        CeremonySession(lambda: ApprovedHsm(order), FatalJournal(order), now, roster_store)
     )
     flow.session.open_session()
     state = flow.session.log_in("user1", Role.CRYPTO_USER, password("user1"))

@@ -43,14 +43,14 @@ def test_two_approvals_sign_file_and_produce_verifiable_receipt(ceremony_ui, ope
     assert view.box.watch.currentText() == "stick"
     approve(open_approver("user2"), "user2", token)
     stage.pass_time(150)
-    ceremony_ui.look()
+    ceremony_ui.scan()
     assert ceremony_ui.headline == "1 of 2 approvals"
     assert "Approved 12:02:30" in ceremony_ui.approver_status("user2")
-    assert not view.act.isEnabled()
+    assert not view.main_button.isEnabled()
     announcements: list[str] = []
-    ceremony_ui.page.said.connect(announcements.append)
+    ceremony_ui.page.status_changed.connect(announcements.append)
     approve(open_approver("user3"), "user3", token)
-    ceremony_ui.look()
+    ceremony_ui.scan()
     assert announcements == []  # The status line does not repeat the page.
     assert any("user3 approved the whole" in line for line in ceremony_ui.happened)
     sheet = token.with_name(f"{token.stem}.user3.signed.sheet.json").read_bytes()
@@ -59,7 +59,7 @@ def test_two_approvals_sign_file_and_produce_verifiable_receipt(ceremony_ui, ope
     assert ceremony_ui.happened[0].startswith(
         "a copy.json: This sheet's signatures have already been counted"
     )
-    ceremony_ui.act()
+    ceremony_ui.click_main_button()
     assert ceremony_ui.headline == "Signed and verified"
     ceremony_ui.page.outcome.open_details.trigger()
     assert "The public key verifies the signature." in visible_text(ceremony_ui.page.outcome)
@@ -70,11 +70,11 @@ def test_two_approvals_sign_file_and_produce_verifiable_receipt(ceremony_ui, ope
     ceremony_ui.page.outcome.save.trigger()
     ceremony_ui.settle()
     assert base64.b64decode(saved.read_bytes()) == ceremony_ui.ending.receipt.forms.raw
-    events = stage.acts()
+    events = stage.event_names()
     after = events[events.index("execution_done") + 1 :]
     assert after[:2] == ["receipt_saved", "signature_saved"]
     assert not stage.state.live()
-    stage.turn_to(EVIDENCE)
+    stage.select_page(EVIDENCE)
     stage.controller.evidence.check_receipt(stage.folder / f"{NAME}.receipt.json")
     stage.settle()
     dialog = stage.dialog(ReceiptDialog)
@@ -100,10 +100,10 @@ def test_files_are_routed_to_correct_one_of_two_ceremonies(ceremony_ui):
     ceremony_ui.add(("first.user3.json", stage.signed_by(first, "user3")))
     assert stage.state.ceremony(first.id).tally.is_complete
     assert len(stage.state.ceremony(second.id).tally.votes) == 1
-    assert page.board.chosen == second.id  # the selection does not change
-    assert not page.view.act.isEnabled()
+    assert page.page_state.chosen == second.id  # the selection does not change
+    assert not page.view.main_button.isEnabled()
     page.ceremony_list.list.itemClicked.emit(page.ceremony_list.list.item(1))
-    ceremony_ui.act()
+    ceremony_ui.click_main_button()
     assert ceremony_ui.headline == "Signed and verified"
     assert isinstance(stage.state.ceremony(second.id).stage, Collecting)
     (asked,) = (request for request in stage.harness.asked if isinstance(request, Sign))
@@ -125,8 +125,9 @@ def test_files_are_routed_to_correct_one_of_two_ceremonies(ceremony_ui):
 def assert_not_executable(table: CeremonyDriver, *ids: str) -> None:
     assert table.ending.name == "collecting"
     assert set(ids) <= {finding.check_id for finding in table.ceremony.tally.findings}
-    assert not table.page.view.act.isEnabled()
-    table.page.view.act.clicked.emit()  # the flow refuses even if the button is wrongly enabled
+    assert not table.page.view.main_button.isEnabled()
+    # The flow refuses even if the button is wrongly enabled.
+    table.page.view.main_button.clicked.emit()
     table.settle()
     assert table.stage.harness.asked_for(Sign) == 0
 
@@ -145,8 +146,8 @@ def test_signed_rejection_shows_reason_on_approver_card(ceremony_ui, open_approv
     dialog.reason.setText("the amount is wrong")
     dialog.primary.click()
     user2.settle()
-    assert "Return your signed reason" in visible_text(user2.page.trouble)
-    ceremony_ui.look()
+    assert "Return your signed reason" in visible_text(user2.page.message_bar)
+    ceremony_ui.scan()
     assert {"Rejected", "the amount is wrong"} <= set(
         ceremony_ui.approver_status("user2").splitlines()
     )
@@ -183,7 +184,7 @@ def test_lost_response_shows_outcome_unknown_and_prevents_retry(ceremony_ui):
     ceremony = ceremony_ui.ask_to_sign()
     ceremony_ui.add(("both.json", stage.signed_by(ceremony, "user2", "user3")))
     stage.harness.faults[Sign] = fail_after(unknown_outcome())
-    ceremony_ui.act()
+    ceremony_ui.click_main_button()
     assert ceremony_ui.headline == "Outcome unknown: sign payment-0042.json"
     shown = visible_text(page.outcome)
     assert "What to check, in this order" in shown
@@ -197,7 +198,7 @@ def test_lost_response_shows_outcome_unknown_and_prevents_retry(ceremony_ui):
         assert ceremony_ui.ending.name == "unknown"
         assert not page.view.isVisible()  # no button can execute it again
         assert not page.outcome.again.isVisible()
-        page.view.act.clicked.emit()
+        page.view.main_button.clicked.emit()
         page.outcome.again.clicked.emit()
         ceremony_ui.settle()
     assert stage.harness.asked_for(Sign) == 1
@@ -241,11 +242,11 @@ def test_next_approver_gets_a_stop_verdict_if_the_payload_is_swapped_on_the_driv
     user2.approve()  # approves the displayed payload, not the file now on the drive
     assert opened(user3, token)["S3"] == "stop"
     assert "It was modified or replaced" in user3.page.review.warning.title
-    strict.look()
-    assert not strict.page.view.act.isEnabled()
+    strict.scan()
+    assert not strict.page.view.main_button.isEnabled()
     approve(user3, "user3", token)  # overriding the stop approves the sheet's payload
-    strict.look()
-    strict.act()
+    strict.scan()
+    strict.click_main_button()
     assert_signed(strict)
 
 
@@ -262,7 +263,7 @@ def test_missing_signed_sheet_is_requested_by_file_name(strict, open_approver):
     assert "but their signed sheet is missing" in strict.happened[0]
     assert not any("and counts" in line for line in strict.happened)
     strict.add(*(path.with_suffix(".sheet.json") for path in signed))
-    strict.act()
+    strict.click_main_button()
     assert_signed(strict)
 
 

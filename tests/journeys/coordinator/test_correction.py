@@ -98,7 +98,7 @@ def test_correction_takes_three_clicks_and_withdraws_only_its_file(user, button,
     assert "reject" not in user.text.lower()
     assert "has changed" not in user.text
     page = user.stage.controller.ceremony
-    rows = [*page.board.rows()]
+    rows = [*page.page_state.rows()]
     assert len(rows) == len(names)
     page.show_ceremony(rows[-1])
     user.settle()

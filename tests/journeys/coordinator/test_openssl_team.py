@@ -55,9 +55,9 @@ def test_first_login_and_ceremony_with_openssl_signatures(qtbot, tmp_path):
         token = table.hand_out()
         team.sign_with_openssl("ann", token)
         team.sign_with_openssl("ben", token, as_base64=True)
-        table.look()
+        table.scan()
         user.read("(?s)ann.Signed only the token.*ben.Signed only the token")
-        stage.press(table.page.view.act)
+        stage.press(table.page.view.main_button)
         user.settle()
         assert not stage.dialogs(ConfirmExecutionDialog)
 

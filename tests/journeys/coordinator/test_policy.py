@@ -42,19 +42,19 @@ class PolicyStage(CoordinatorStage):
 
     @property
     def roster_file(self) -> Path:
-        return self.context.keeper.path
+        return self.context.roster_file.path
 
     @property
-    def kept(self) -> Roster:
+    def stored_roster(self) -> Roster:
         return parse(self.roster_file.read_bytes())
 
     def trust(self, roster: Roster) -> None:
         """Save a roster's keys for the connected cluster."""
 
         def step(flow):
-            keeper = self.context.keeper
-            keeper.load()
-            keeper.save(roster, [member.user_id for member in roster.members])
+            roster_file = self.context.roster_file
+            roster_file.load()
+            roster_file.save(roster, [member.user_id for member in roster.members])
             return flow.reload_roster()
 
         self.context.do(step)
@@ -97,7 +97,7 @@ class PolicyStage(CoordinatorStage):
 def policy_ui(qtbot, tmp_path):
     stage = PolicyStage(qtbot, tmp_path)
     stage.open_window().log_in()
-    stage.turn_to(TEAM)
+    stage.select_page(TEAM)
     stage.trust(a_roster())
     yield stage
     stage.close()
@@ -123,8 +123,8 @@ def signed_by(open_approver, policy_ui):
 @pytest.mark.long
 def test_first_policy_is_saved_as_policy_number_1_without_approvals(policy_ui):
     policy_ui.require_sheets()
-    assert policy_ui.kept.policy == Policy(requires_sheet=True)
-    assert policy_ui.kept.policy_number == 1
+    assert policy_ui.stored_roster.policy == Policy(requires_sheet=True)
+    assert policy_ui.stored_roster.policy_number == 1
     assert "Policy number 1. Any change needs 2 approvals." in visible_text(
         policy_ui.page.policy_panel
     )
@@ -161,7 +161,7 @@ def test_comparison_words_are_shown_until_the_change_is_adopted(policy_ui, signe
 def test_relaxing_policy_needs_both_approvals(policy_ui, signed_by):
     policy_ui.require_sheets()
     first, second = signed_by(policy_ui.request_relaxation(), "user2", "user3")
-    assert policy_ui.kept.policy_number == 1
+    assert policy_ui.stored_roster.policy_number == 1
     dialog = policy_ui.add(first)
     assert "1 of 2 approvals counted." in visible_text(dialog)
     assert not dialog.primary.isEnabled()
@@ -171,8 +171,8 @@ def test_relaxing_policy_needs_both_approvals(policy_ui, signed_by):
     assert "2 of 2 approvals counted." in visible_text(dialog)
     dialog.primary.click()
     policy_ui.settle()
-    assert policy_ui.kept.policy == Policy()
-    assert policy_ui.kept.policy_number == 2
+    assert policy_ui.stored_roster.policy == Policy()
+    assert policy_ui.stored_roster.policy_number == 2
     assert "No additional policy" in visible_text(policy_ui.page.policy_panel)
 
 
@@ -188,7 +188,7 @@ def test_rejection_that_arrives_while_the_dialog_is_open_needs_a_reason(policy_u
     path.with_name(name).write_bytes(data)
     policy_ui.press(dialog.primary)
     assert "user1 rejected this operation" in visible_text(dialog)
-    assert (policy_ui.kept.policy_number, dialog.primary.isEnabled()) == (1, False)
+    assert (policy_ui.stored_roster.policy_number, dialog.primary.isEnabled()) == (1, False)
     dialog.findChild(QLineEdit).setText("Agreed by telephone")
     policy_ui.press(dialog.primary)
     (*_earlier, changed) = policy_ui.journal.find(JournalEvent.RULES_CHANGED)
@@ -203,8 +203,10 @@ def test_rolled_back_policy_is_refused_and_nothing_is_executed(policy_ui):
     policy_ui.roster_file.write_bytes(old)
     policy_ui.page.read()
     policy_ui.settle()
-    assert "The roster's approval policy is outdated" in visible_text(policy_ui.page.trouble)
-    assert "(P7)" in visible_text(policy_ui.page.trouble)
+    assert "The roster's approval policy is outdated" in visible_text(
+        policy_ui.page.message_bar
+    )
+    assert "(P7)" in visible_text(policy_ui.page.message_bar)
     failed: list[object] = []
     wanted = policy_ui.a_signing()
     policy_ui.context.do(lambda flow: flow.request(wanted), None, failed.append)
@@ -215,7 +217,7 @@ def test_rolled_back_policy_is_refused_and_nothing_is_executed(policy_ui):
     policy_ui.roster_file.write_bytes(strict)
     policy_ui.page.read()
     policy_ui.settle()
-    assert not policy_ui.page.trouble.isVisible()
+    assert not policy_ui.page.message_bar.isVisible()
     assert isinstance(policy_ui.context.state, LoggedIn)
 
 

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 import pytest
 
-from approver_gui.flows.ceremony.returned_files import ReturnedFile, add_returned
+from approver_gui.flows.ceremony.reply_delivery import ReturnedFile, add_returned
 from approver_gui.journal import JournalEvent
 from approver_gui.signing.key_file import UnlockFactors, dump, encrypt_key
 from tests.cli.codes import DONE
@@ -35,7 +35,7 @@ def is_named(coordinator: CoordinatorHarness, file: ReturnedFile) -> bool:
     coordinator.request(coordinator.a_signing(ecdsa(b"payload")))
     delivery = add_returned(coordinator.flow, [file])
     assert not delivery.counted
-    return any(NOTICE in str(notice.words) for notice in delivery.notices)
+    return any(NOTICE in str(notice.message) for notice in delivery.notices)
 
 
 @pytest.mark.parametrize(
@@ -69,7 +69,7 @@ def test_key_is_named_while_no_token_is_active(tmp_path):
     delivery = add_returned(
         coordinator.flow, [ReturnedFile("private.pem", private_pem("user2"))]
     )
-    assert [NOTICE in str(notice.words) for notice in delivery.notices] == [True]
+    assert [NOTICE in str(notice.message) for notice in delivery.notices] == [True]
 
 
 @pytest.mark.parametrize(("owner", "expected"), [("user2", True), ("user1", False)])
@@ -106,7 +106,7 @@ def test_key_of_the_coordinators_other_account_is_not_named(tmp_path, evidence):
             replace(it, person="Person user1") if it.username == "user2" else it
             for it in a_roster().members
         )
-        coordinator.keeper.roster = replace(a_roster(), members=tuple(members))
+        coordinator.roster_store.roster = replace(a_roster(), members=tuple(members))
     assert not is_named(coordinator, ReturnedFile("private.pem", private_pem("user2")))
 
 
@@ -136,8 +136,10 @@ def test_window_names_a_key_in_the_operations_folder(ceremony_ui, tmp_path):
     ceremony_ui.hand_out().with_name("user2.key").write_bytes(sent)
 
     for _scan in range(3):
-        ceremony_ui.look()
+        ceremony_ui.scan()
 
-    problems = [str(problem.words) for problem in ceremony_ui.page.collecting.status().problems]
+    problems = [
+        str(problem.message) for problem in ceremony_ui.page.collecting.status().problems
+    ]
     assert [f"user2.key: {NOTICE}" in problem for problem in problems] == [True]
     assert copies(tmp_path, sent) == {"user2.key"}

@@ -21,7 +21,7 @@ def window(ceremony_ui):
     """Return a window that has signed ``FIRST``."""
     ceremony_ui.ask_to_sign("first.csv", FIRST)
     approve(ceremony_ui)
-    ceremony_ui.act()
+    ceremony_ui.click_main_button()
     return ceremony_ui
 
 
@@ -59,7 +59,7 @@ def test_different_payments_is_answered_before_the_token_and_confirmed_later(win
     assert tokens(window) == 1
     answer_different(window)
     approve(window)
-    click(window, window.page.view.act)
+    click(window, window.page.view.main_button)
     dialog = window.stage.dialog(ConfirmExecutionDialog)
     assert (dialog.different.isChecked(), window.stage.harness.asked_for(Sign)) == (True, 1)
     click(window, dialog.primary)
@@ -84,7 +84,7 @@ def test_identical_file_needs_a_reason_that_a_renewed_token_keeps(window):
     click(window, window.page.outcome.again)
     assert (tokens(window), window.stage.dialogs(RepeatDialog)) == (3, [])
     approve(window)
-    window.act()
+    window.click_main_button()
     assert window.ceremony.override_reason == "The bank refused it"
 
 
@@ -96,7 +96,7 @@ def test_renewal_asks_if_the_payments_were_signed_meanwhile(ceremony_ui):
     window.settle()
     window.ask_to_sign("first.csv", FIRST)
     approve(window)
-    window.act()
+    window.click_main_button()
     window.page.show_ceremony(expired.id)
     click(window, window.page.outcome.again)
     answer_different(window)
@@ -108,7 +108,7 @@ def test_reviewed_request_is_asked_about_before_its_token(window):
     click(window, window.operation_page.review)
     for dialog in window.stage.dialogs(CopyDialog):
         click(window, dialog.cancel)
-    click(window, window.page.request_view.act)
+    click(window, window.page.request_view.main_button)
     click(window, window.stage.dialog(RequestTokenDialog).primary)  # No one has accepted it.
     assert tokens(window) == 1
     answer_different(window)

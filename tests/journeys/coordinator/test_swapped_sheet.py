@@ -91,12 +91,12 @@ def test_nothing_is_signed_if_sheet_is_swapped(
     tally = context.state.ceremony(ceremony.id).tally
     refused = {finding.username for finding in tally.findings if finding.check_id == check_id}
     assert (refused, tally.votes) == ({"user2", "user3"}, ())
-    assert not controller.ceremony.view.act.isEnabled()
+    assert not controller.ceremony.view.main_button.isEnabled()
     errors: list[object] = []
     context.do(lambda flow: execute_ceremony(flow, ceremony.id), None, errors.append)
     coordinator.settle()
     assert isinstance(errors[0], RefusedError)
-    assert not [event for event in coordinator.acts() if event.startswith("execution")]
+    assert not [event for event in coordinator.event_names() if event.startswith("execution")]
 
 
 @pytest.mark.long

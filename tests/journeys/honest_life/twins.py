@@ -81,13 +81,13 @@ class Twins:
         path: Path,
         check_id: str,
         verdicts: Sequence[str] = WARNS,
-        words: str = "",
+        message: str = "",
         user: str = "user2",
     ) -> None:
         self.reported[name] = any(
             re.fullmatch(check_id, check["id"])
             and check["verdict"] in verdicts
-            and re.search(words, check["words"])
+            and re.search(message, check["words"])
             for check in self._team.inspect(user, path)["checks"]
         )
 
@@ -143,14 +143,14 @@ class Twins:
 
             return edit
 
-        for name, edit, words in (
+        for name, edit, message in (
             ("dropped rule", lambda policy: policy.update(requires_sheet=False), "sheet"),
             ("colleague's key swapped", swap("user3"), "user3"),
             ("newcomer's key swapped", swap(newcomer), words_of(key)),
             ("extra key", lambda policy: policy["people"].append(extra), "user9"),
         ):
             forged = _edited(envelope, lambda it, edit=edit: edit(it["predicate"]["after"]))
-            self._try(name, self._forge(forged), "P1", words=words)
+            self._try(name, self._forge(forged), "P1", message=message)
 
     def disguise_as_key_test(self, newcomer: str) -> None:
         token = altered(self._team.sent["sign"].token, nonce=1)
@@ -180,5 +180,5 @@ class Twins:
         sent = self._team.sent["sign"]
         path = self._forge(sent.token, sent.sheet, key_digest="ef" * 32)
         self._try(
-            f"other public key after {after}", path, "S12", words="public key|fingerprint"
+            f"other public key after {after}", path, "S12", message="public key|fingerprint"
         )

@@ -45,7 +45,7 @@ def _pause(exchange: Exchange, pass_time: Callable[[float], None]) -> Callable[[
     def pause(seconds: float) -> None:
         pass_time(seconds)
         next(script, None)
-        exchange.before_each_look()
+        exchange.before_each_scan()
 
     return pause
 
@@ -199,7 +199,7 @@ def request_status(exchange: Exchange, _reason: str) -> Outcome:
         request, watched = exchange.copy_token(), exchange.mail
     argv = "request", "status", request, "--watch", watched, "--roster", coordinator.roster
     run = partial(sites.run_program, exchange.folder / "home", drives=exchange.drives)
-    for _look in exchange.play():
+    for _scan in exchange.play():
         run(*argv)
     ended = run(*argv, "--json")
     return _outcome(exchange, ended, ended.json["ready"])
@@ -252,7 +252,7 @@ def policy_adopt(exchange: Exchange, reason: str) -> Outcome:
     asked = run("change", "--sheet", "required", "--as", "admin", "--out", change)
     assert asked.code == DONE, asked.err
     copy = exchange.copy_token()
-    for _look in exchange.play():
+    for _scan in exchange.play():
         run("adopt", copy)
     ended = run("adopt", *exchange.approvals, *_override(reason))
     return _outcome(exchange, ended, exchange.has_second_policy())
@@ -265,7 +265,7 @@ def _count(exchange: Exchange, command: str, *options: object) -> CommandResult:
     exchange.begin()
     roster = sites.save_token_to_merge(exchange)
     run = partial(sites.run_program, exchange.folder / "home", drives=exchange.drives)
-    for _look in exchange.play():
+    for _scan in exchange.play():
         pass
     files = exchange.token, *exchange.approvals
     return run(command, *files, "--roster", roster, "--need", 2, *options)

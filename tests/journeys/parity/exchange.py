@@ -23,7 +23,7 @@ from tests.hsm.approvers import approved, approved_sheet, key_of
 from tests.journeys.parity.terms import Situation
 from tests.keys.stand_ins import Clock
 
-_LOOKS_BETWEEN_STEPS = 2  # A file is read by the second scan that finds it.
+_SCANS_BETWEEN_STEPS = 2  # A file is read by the second scan that finds it.
 
 
 class Exchange:
@@ -44,7 +44,7 @@ class Exchange:
         self.objector = self.objectors_key = "user1"
         self.approvals: list[Path] = []
         self.has_damaged_file = False  # A front end waits some time for the rest of it.
-        self.before_each_look: Callable[[], object] = lambda: None
+        self.before_each_scan: Callable[[], object] = lambda: None
 
     def drives(self) -> tuple[Path, ...]:
         return tuple(self.connected)
@@ -55,8 +55,8 @@ class Exchange:
 
     def has_second_policy(self) -> bool:
         recognition = ClusterRecognition(self.places, Clock())
-        recognition.turn_to()
-        return recognition.keeper.load().policy_number == 2
+        recognition.select()
+        return recognition.roster_file.load().policy_number == 2
 
     # --- For the drivers ---
 
@@ -78,7 +78,7 @@ class Exchange:
         assert self.tokens  # They are read before a step can take their drive away.
         for step in self.situation.steps[:-1]:
             step(self)
-            yield from [None] * _LOOKS_BETWEEN_STEPS
+            yield from [None] * _SCANS_BETWEEN_STEPS
         for step in self.situation.steps[-1:]:
             step(self)
         self._approve()
@@ -182,12 +182,12 @@ class Exchange:
             with self.token.with_name("answer.json").open("ab") as file:
                 file.write(b'{"more": ')
 
-        self.before_each_look = grow
+        self.before_each_scan = grow
         self.has_damaged_file = True
         grow()
 
     def finish_copy(self) -> None:
-        self.before_each_look = lambda: None
+        self.before_each_scan = lambda: None
         self.token.with_name("answer.json").write_bytes(b'{"agenda": []}')
 
     def record_earlier_sheets(self) -> None:

@@ -17,7 +17,7 @@ from approver_gui.cli.terminal import Terminal
 from approver_gui.dependencies import Dependencies
 from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony.sheets import attached_files
-from approver_gui.flows.executor.serving import ServingPorts, serve
+from approver_gui.flows.executor.serving import ServingDependencies, serve
 from approver_gui.flows.setup.flow import SetupDependencies
 from approver_gui.hsm.executor_session import ExecutorSession
 from approver_gui.keys.algorithms import KeyKind
@@ -188,7 +188,7 @@ def executor_session(executor: ServedExecutor) -> Iterator[ExecutorSession]:
 
     def run() -> None:
         with requests.open("rb") as source, answers.open("wb", buffering=0) as target:
-            ports = ServingPorts(
+            dependencies = ServingDependencies(
                 lambda _connection: FaultyHsm(executor.cluster.session(), executor),
                 executor.clock,
                 source.readline,
@@ -196,7 +196,7 @@ def executor_session(executor: ServedExecutor) -> Iterator[ExecutorSession]:
                 print,
                 {},
             )
-            serve(executor.folder, "carol", ports)
+            serve(executor.folder, "carol", dependencies)
 
     thread = Thread(target=run, daemon=True)
     thread.start()

@@ -36,7 +36,7 @@ from tests.ui.coordinator.transaction_window import TransactionWindow
 from tests.ui.stage import Stage as ApproverStage
 
 Attempt = Callable[[str], Outcome]
-_PATIENT_LOOKS = 7  # enough to give up on a damaged file
+_PATIENT_SCANS = 7  # enough to give up on a damaged file
 _MOST_STEPS = 5
 _EXECUTE = "Sign|Execute|Delete"
 
@@ -53,18 +53,18 @@ class _User(WindowUser):
         super().__init__(driver, Effort(), by_keyboard=False)
         self.exchange = exchange
 
-    def look(self) -> None:
+    def scan(self) -> None:
         """Let the window's timers fire once."""
-        self.exchange.before_each_look()
+        self.exchange.before_each_scan()
         self.wait(iter((False, True)).__next__, "another scan")
 
     def wait_for_replies(self, add_mail: Callable[[], object]) -> None:
-        for _look in self.exchange.play():
-            self.look()
+        for _scan in self.exchange.play():
+            self.scan()
         if self.exchange.situation.by_mail:
             add_mail()
-        for _look in range(_PATIENT_LOOKS if self.exchange.has_damaged_file else 2):
-            self.look()
+        for _scan in range(_PATIENT_SCANS if self.exchange.has_damaged_file else 2):
+            self.scan()
 
     def attempt(self, buttons: str, is_done: Callable[[], object], reason: str) -> Outcome:
         """Click the ``buttons`` as they appear, until it is done or none of them is enabled."""
@@ -79,7 +79,7 @@ class _User(WindowUser):
                 box.setChecked(True)
             if not self.controls(QAbstractButton, buttons):
                 break
-            self.exchange.before_each_look()
+            self.exchange.before_each_scan()
             self.click(buttons)
         if isinstance(self.front, QDialog):
             self.front.reject()
@@ -100,8 +100,8 @@ class _ExecutorStage(CoordinatorStage):
 
 
 def _save_roster(stage: CoordinatorStage, roster: Roster) -> None:
-    stage.context.keeper.load()
-    stage.context.keeper.save(roster, [member.user_id for member in roster.members])
+    stage.context.roster_file.load()
+    stage.context.roster_file.save(roster, [member.user_id for member in roster.members])
     stage.do(lambda flow: flow.reload_roster())
 
 
@@ -223,7 +223,7 @@ def people_page(qtbot, exchange: Exchange) -> Iterator[Attempt]:
         user.front.sheet.click()
         user.click_and_choose(user.front.primary.text(), exchange.drive / "change.json")
         copy = exchange.copy_token()
-        for _look in exchange.play():
+        for _scan in exchange.play():
             user.click_and_choose("Add approvals", copy)
             user.front.reject()
 
@@ -240,7 +240,9 @@ def people_page(qtbot, exchange: Exchange) -> Iterator[Attempt]:
 @contextmanager
 def _with_drives(stage: SetupStage, exchange: Exchange) -> Iterator[None]:
     stage.context.drives = exchange.drives
-    stage.context.office = replace(stage.context.office, drives=exchange.drives)
+    stage.context.setup_dependencies = replace(
+        stage.context.setup_dependencies, drives=exchange.drives
+    )
     with closing(stage):
         yield
 
@@ -294,7 +296,7 @@ def combine(qtbot, exchange: Exchange) -> Iterator[Attempt]:
         page = stage.open_window().controller.at_combine()
         user = _User(stage, stage.window, exchange)
         user.reason_field = "Reason"
-        for _look in exchange.play():
+        for _scan in exchange.play():
             pass
         assert drop_on(page, exchange.token, roster, *exchange.approvals)
         user.settle()

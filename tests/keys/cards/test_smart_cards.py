@@ -27,7 +27,7 @@ from tests.keys.soft_card import (
     add_soft_card,
     needs_odd_card,
     needs_soft_card,
-    put_cards_in,
+    store_cards_in,
     take_into_use,
 )
 from tests.keys.stand_ins import DIGEST, FAST_ARGON2, Clock, MemoryKeyring, a_key
@@ -39,14 +39,14 @@ def a_store(folder, connect=SmartCardClient) -> KeyStore:
     return KeyStore(folder / "keys", MemoryKeyring, Clock(), FAST_ARGON2, connect_card=connect)
 
 
-def put_in(store: KeyStore, card: Card, key: CardKey, name: str = "mine") -> None:
-    store.on_cards.put_in(SmartCardKey.on(card, key, name, Clock()()))
+def add_card_key(store: KeyStore, card: Card, key: CardKey, name: str = "mine") -> None:
+    store.on_cards.add(SmartCardKey.on(card, key, name, Clock()()))
 
 
 @pytest.fixture
 def store(keyed_card, tmp_path) -> KeyStore:
     store = a_store(tmp_path)
-    put_in(store, keyed_card, *keyed_card.keys)
+    add_card_key(store, keyed_card, *keyed_card.keys)
     return store
 
 
@@ -79,9 +79,9 @@ def test_wrong_pin_is_rejected_and_no_pin_is_stored(store, tmp_path):
         store.unlock("mine", Secret("13579246"))
     assert not store.is_passphrase("mine", "13579246")
     files = (path for path in (tmp_path / "keys").rglob("*") if path.is_file())
-    kept = b"".join(path.read_bytes() for path in files)
-    assert b"13579246" not in kept
-    assert PIN.encode() not in kept
+    stored = b"".join(path.read_bytes() for path in files)
+    assert b"13579246" not in stored
+    assert PIN.encode() not in stored
 
 
 @needs_soft_card
@@ -101,13 +101,13 @@ def test_each_pin_of_multi_pin_card_is_tried_only_in_its_own_slot(odd_card, tmp_
     store, pins = a_store(tmp_path), {"first": "111111", "second": "222222"}
     for label, pin in pins.items():
         add_soft_card(pin, label)
-    before = store.on_cards.look_by(odd_card.module)
+    before = store.on_cards.scan_module(odd_card.module)
     slots = {
         smart_card.slot: smart_card.label for smart_card in before if smart_card.label in pins
     }
 
     def cards() -> dict[str, Card]:
-        present = store.on_cards.look_by(odd_card.module)
+        present = store.on_cards.scan_module(odd_card.module)
         assert {smart_card.serial for smart_card in present} == {"0000000000000007"}
         return {
             slots[smart_card.slot]: smart_card
@@ -123,7 +123,7 @@ def test_each_pin_of_multi_pin_card_is_tried_only_in_its_own_slot(odd_card, tmp_
         for label, card in cards().items():
             assert len(card.keys) == 1 + with_one_label
             key, name = card.keys[-1], f"{label}-{with_one_label}"
-            put_in(store, card, key, name)
+            add_card_key(store, card, key, name)
             with store.unlock(name, Secret(pins[label])) as opened:
                 assert key.public.verify(DIGEST, opened.sign(DIGEST))
             assert odd_card.slots_of_tried_pins() == [card.slot]
@@ -136,8 +136,8 @@ def test_pin_is_not_tried_on_a_card_that_has_the_right_serial_number_but_lacks_t
     add_soft_card("111111", "other")
     odd_card.be_one_with_several_pins(with_one_label=True)
     store = a_store(tmp_path)
-    card = store.on_cards.look_by(odd_card.module)[0]
-    put_in(store, card, CardKey("0a", "approver key", a_key().public))
+    card = store.on_cards.scan_module(odd_card.module)[0]
+    add_card_key(store, card, CardKey("0a", "approver key", a_key().public))
     refused("Smart card not found", lambda: store.unlock("mine", Secret("111111")))
     assert odd_card.slots_of_tried_pins() == []
 
@@ -154,11 +154,11 @@ def test_only_signing_keys_are_listed_and_duplicate_ids_are_distinguished(keyed_
         for serial, key_id in (("another serial", "0a"), (keyed_card.serial, "ff")):
             with pytest.raises(KeyStoreError, match="Smart card not found"):
                 link.unlock(serial, key_id, Secret(PIN))
-    assert first.ident == second.ident
+    assert first.key_id == second.key_id
     assert first.public != second.public
     store = a_store(tmp_path)
     for name, key in (("one", first), ("other", second)):
-        put_in(store, keyed_card, key, name)
+        add_card_key(store, keyed_card, key, name)
         with store.unlock(name, Secret(PIN)) as opened:
             assert key.public.verify(DIGEST, opened.sign(DIGEST))
 
@@ -169,7 +169,7 @@ def test_error_suggests_the_vendor_tool_if_the_pin_does_not_allow_key_generation
 ):
     odd_card.ask_for_administrator()
     cards = SmartCardKeys(tmp_path, SmartCardClient)
-    (card,) = cards.look_by(odd_card.module)
+    (card,) = cards.scan_module(odd_card.module)
     for maker, tool, tries in (
         (card.maker, "pkcs15-init", 1),
         ("Yubico (www.yubico.com)", "ykman piv keys generate", 0),
@@ -187,22 +187,22 @@ def test_error_suggests_the_vendor_tool_if_the_pin_does_not_allow_key_generation
 
 @needs_soft_card
 def test_missing_smart_card_is_reported(tmp_path, monkeypatch):
-    put_cards_in(tmp_path / "none", monkeypatch)
+    store_cards_in(tmp_path / "none", monkeypatch)
     cards = SmartCardKeys(tmp_path, SmartCardClient)
-    refused("No smart card is inserted", lambda: cards.look_by(MODULE))
+    refused("No smart card is inserted", lambda: cards.scan_module(MODULE))
 
 
 @needs_odd_card
 def test_missing_reader_or_smart_card_service_is_reported(odd_card, tmp_path):
     odd_card.unplug_reader()
     cards = SmartCardKeys(tmp_path, partial(SmartCardClient, pcscd=tmp_path / "pcscd"))
-    refused("smart card service is not available", lambda: cards.look_by(odd_card.module))
+    refused("smart card service is not available", lambda: cards.scan_module(odd_card.module))
     (tmp_path / "pcscd").touch()
-    refused("No smart card reader", lambda: cards.look_by(odd_card.module))
+    refused("No smart card reader", lambda: cards.scan_module(odd_card.module))
 
 
 class BadSignatureClient:
-    def unlock(self, _serial, _ident, _pin, **_which) -> bool:
+    def unlock(self, _serial, _key_id, _pin, **_which) -> bool:
         return False
 
     def sign(self, _info) -> bytes:
@@ -228,7 +228,7 @@ class YubiKeyClient(BadSignatureClient):
 
 
 def test_card_visible_through_two_modules_is_listed_once(tmp_path):
-    (card,) = SmartCardKeys(tmp_path, YubiKeyClient).look(["/opensc.so", "/ykcs11.so"])
+    (card,) = SmartCardKeys(tmp_path, YubiKeyClient).scan(["/opensc.so", "/ykcs11.so"])
     assert card.module == "/opensc.so"
 
 
@@ -247,19 +247,19 @@ STORED = {
 def test_stored_card_file_format_stays_readable(tmp_path):
     cards = SmartCardKeys(tmp_path)
     (tmp_path / "mine.card.json").write_text(json.dumps(STORED))
-    (kept,) = cards.kept()
-    assert (kept.serial, kept.label, kept.slot) == ("7", "a card", None)
-    assert kept.public == a_key().public
-    cards.put_in(replace(kept, name="again"))
+    (card_key,) = cards.all()
+    assert (card_key.serial, card_key.label, card_key.slot) == ("7", "a card", None)
+    assert card_key.public == a_key().public
+    cards.add(replace(card_key, name="again"))
     assert json.loads((tmp_path / "again.card.json").read_bytes()) == {
         **STORED,
         "name": "again",
     }
-    cards.put_in(replace(kept, name="twin", slot=3))
-    assert cards.find("twin") == replace(kept, name="twin", slot=3)
+    cards.add(replace(card_key, name="twin", slot=3))
+    assert cards.find("twin") == replace(card_key, name="twin", slot=3)
     for at, name in enumerate((5, None, [], "no name")):  # damaged files do not hide the others
         (tmp_path / f"{at}.card.json").write_text(json.dumps({**STORED, "name": name}))
-    assert {key.name for key in cards.kept()} == {"mine", "again", "twin"}
+    assert {key.name for key in cards.all()} == {"mine", "again", "twin"}
 
 
 def test_invalid_pkcs11_module_is_reported(tmp_path):
@@ -275,10 +275,10 @@ int C_GetFunctionList(void **list) { (void)list; %s; return 5; }
 
 
 @pytest.mark.skipif(not shutil.which("cc"), reason="needs a C compiler")
-@pytest.mark.parametrize("act", ["abort()", "for (;;) pause()", "_exit(0)"])
-def test_hanging_or_crashing_module_is_reported(tmp_path, act):
+@pytest.mark.parametrize("action", ["abort()", "for (;;) pause()", "_exit(0)"])
+def test_hanging_or_crashing_module_is_reported(tmp_path, action):
     source, module = tmp_path / "bad.c", tmp_path / "bad.so"
-    source.write_text(FAILING % act)
+    source.write_text(FAILING % action)
     subprocess.run(["cc", "-shared", "-fPIC", "-o", module, source], check=True)
     error = refused("", lambda: SmartCardClient(str(module), start_s=1.5))
     assert str(module) in str(error.detail)
@@ -297,7 +297,7 @@ def test_signing_times_out_with_a_hint_if_the_smart_card_is_not_touched(odd_card
 def test_smart_card_signature_that_does_not_verify_is_discarded(tmp_path):
     link = BadSignatureClient()
     store = a_store(tmp_path, lambda _module: link)
-    put_in(store, *(cards := YubiKeyClient("/x.so").cards()), *cards[0].keys)
+    add_card_key(store, *(cards := YubiKeyClient("/x.so").cards()), *cards[0].keys)
     key = store.unlock("mine", Secret(PIN))
     with pytest.raises(BadSignatureError, match="does not verify"):
         key.sign(DIGEST)
@@ -314,7 +314,7 @@ def test_wrong_pin_error_includes_the_warning_of_the_smart_card(store):
 def test_relative_module_path_is_stored_as_absolute(store, tmp_path, monkeypatch):
     shutil.copy(MODULE, tmp_path / "vendor.so")
     monkeypatch.chdir(tmp_path)
-    (card,) = store.on_cards.look_by("./vendor.so")
+    (card,) = store.on_cards.scan_module("./vendor.so")
     assert card.module == str(tmp_path / "vendor.so")
 
 

@@ -237,7 +237,7 @@ def test_summary_also_shows_total_without_negative_amounts():
 
 def test_table_with_too_many_columns_is_reported_as_not_checked():
     (check,) = preview_of(("a;" * MAX_COLUMNS + "a\n") * 2).unchecked
-    assert f"more than {MAX_COLUMNS} columns" in str(check.words)
+    assert f"more than {MAX_COLUMNS} columns" in str(check.message)
 
 
 PAYMENTS = st.lists(

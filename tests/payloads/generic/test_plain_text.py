@@ -82,7 +82,9 @@ def test_letter_with_an_iban_is_marked_as_not_checked_for_payments():
 def test_malformed_xml_is_shown_as_text_with_the_reason():
     preview = build_preview(b"<a>\n<b></a>")
     (check,) = preview.unchecked
-    assert str(check.words) == "The content was not checked as XML: line 2 is not well-formed."
+    assert (
+        str(check.message) == "The content was not checked as XML: line 2 is not well-formed."
+    )
     assert preview.parts[0].text == "<a>\n<b></a>"
 
 

@@ -41,7 +41,7 @@ def test_index_lists_the_runs_of_each_payee_and_the_payees_of_each_account():
 
 
 @pytest.mark.parametrize(
-    ("known", "name", "words"),
+    ("known", "name", "message"),
     [
         (["ABC Tools"], "A.B.C. Tools Europe GmbH", "ABC Tools"),
         (["Acme Tools Europe"], "Tools, Acme", "Tools Acme"),
@@ -61,8 +61,8 @@ def test_index_lists_the_runs_of_each_payee_and_the_payees_of_each_account():
         ([f"{numbers(30)} A", f"{numbers(30)} B", "Y Z"], f"{numbers(30)} Y Z", "Y Z"),
     ],
 )
-def test_shared_words_are_named_unless_they_are_common_and_few(known, name, words):
-    assert values(index_of(*known).shared_words(name)) == (words and (words,))
+def test_shared_words_are_named_unless_they_are_common_and_few(known, name, message):
+    assert values(index_of(*known).shared_words(name)) == (message and (message,))
 
 
 @pytest.mark.parametrize(

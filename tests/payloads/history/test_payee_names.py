@@ -70,16 +70,16 @@ def test_name_with_another_word_or_another_number_is_only_new(known, name):
 
 
 @pytest.mark.parametrize(
-    ("name", "words"),
+    ("name", "message"),
     [
         ("London Services UK", "London"),
         ("London Glass International Trading Group", "London Glass"),
         ("Hotels", "Hotels"),
     ],
 )
-def test_similar_name_says_which_words_matched(name, words):
+def test_similar_name_says_which_words_matched(name, message):
     rank, text = finding_for(name, *LONDON)
-    assert (rank, f"Matching words: {words}." in text) == (URGENT, True), text
+    assert (rank, f"Matching words: {message}." in text) == (URGENT, True), text
 
 
 def test_one_shared_word_in_a_long_name_is_ignored_only_if_many_payees_have_it():

@@ -11,7 +11,7 @@ def described(findings):
 
 def _described(finding):
     if isinstance(finding, PayloadCheck):
-        return f"{finding.name} {finding.outcome.name}: {_described(finding.words)}"
+        return f"{finding.name} {finding.outcome.name}: {_described(finding.message)}"
     if not isinstance(finding, RowFinding):
         return str(finding)
     marks = ", ".join(f"{mark.number} {mark.label}" for mark in finding.marks)

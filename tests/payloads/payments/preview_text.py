@@ -28,7 +28,7 @@ def marks_of(message):
 def check_text(checks):
     """Return each check's name, its outcome (with NOTE if it is a note) and its message."""
     return [
-        (it.name, f"{it.outcome.name}{' NOTE' * it.is_note}", full_text(it.words))
+        (it.name, f"{it.outcome.name}{' NOTE' * it.is_note}", full_text(it.message))
         for it in checks
     ]
 

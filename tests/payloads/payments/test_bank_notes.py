@@ -48,7 +48,7 @@ def place(at):
 
 def faults(checks):
     """Return the fault of each marked payment, by its number."""
-    return {mark.number: str(mark.message) for it in checks for mark in it.words.marks}
+    return {mark.number: str(mark.message) for it in checks for mark in it.message.marks}
 
 
 def table(heading, cells, payments=None, **roles):
@@ -72,14 +72,14 @@ def test_each_kind_of_fault_is_one_note_that_names_its_first_row():
             f"row 4 (E) and 2 more. {NOT_NINE('126')}",
         )
     ]
-    assert marks_of(checks[0].words) == [(12, "Bank may reject"), (14, "Bank may reject")]
+    assert marks_of(checks[0].message) == [(12, "Bank may reject"), (14, "Bank may reject")]
     assert faults(checks)[14] == TOO_SHORT("26009593")
 
 
 def test_note_about_a_payee_list_marks_no_payment():
     (check,) = table("ABA", ["126"], [paid(name="Acme")], amounts=[])
-    assert str(check.words) == f"A bank may reject row 0. {NOT_NINE('126')}"
-    assert marks_of(check.words) == []
+    assert str(check.message) == f"A bank may reject row 0. {NOT_NINE('126')}"
+    assert marks_of(check.message) == []
 
 
 @cases(
@@ -154,7 +154,7 @@ def test_unlabelled_routing_number_is_checked_for_domestic_dollars(payment, is_a
 def test_qr_reference_of_a_table_must_suit_the_account(account, heading, cell, roles, fault):
     checks = table(heading, ["", cell], [paid(), paid(account, number=2)], **roles)
     expected = [f"A bank may reject row 1. {fault}"] if fault else []
-    assert [str(check.words) for check in checks] == expected
+    assert [str(check.message) for check in checks] == expected
 
 
 def recursive_modulo_10(digits):
@@ -187,7 +187,7 @@ def test_qr_reference_has_exactly_one_valid_check_digit(digits):
 def test_first_iban_column_of_payments_needs_account_numbers(heading, account, roles, is_noted):
     checks = table(heading, [account], [paid(account.upper())], **{"accounts": [2], **roles})
     note = "A bank may reject row 0. The IBAN column contains no account number: none."
-    assert [str(check.words) for check in checks] == [note] * is_noted
+    assert [str(check.message) for check in checks] == [note] * is_noted
 
 
 def test_faults_of_several_columns_are_all_reported():
@@ -195,7 +195,7 @@ def test_faults_of_several_columns_are_all_reported():
         [*map(classify, ("IBAN", "ABA", "Intermediary ABA"))], accounts=[0], amounts=[3]
     )
     checks = check_table(columns, [("none", "126", MISTYPED, "1")], [paid("NONE")], place)
-    assert [str(check.words.marks[0].message) for check in checks] == [
+    assert [str(check.message.marks[0].message) for check in checks] == [
         NOT_NINE("126"),
         CHECK_DIGIT(MISTYPED),
         "The IBAN column contains no account number: none.",
@@ -216,7 +216,7 @@ def test_amounts_must_be_whole_minor_units():
         3: fault("0.001", "EUR"),
         5: fault("0.0001", "KWD"),
     }
-    assert str(check.words).startswith("A bank may reject payment 2 and 2 more. ")
+    assert str(check.message).startswith("A bank may reject payment 2 and 2 more. ")
 
 
 def test_amount_in_whole_units_is_no_note():
@@ -233,7 +233,7 @@ STRUCTURED = {"Cdtr/PstlAdr/TwnNm": "Leeds", "Cdtr/PstlAdr/Ctry": "GB"}
 
 
 def elements(fields, payment, **options):
-    return [str(it.words) for it in check_elements([(fields, payment)], place, **options)]
+    return [str(it.message) for it in check_elements([(fields, payment)], place, **options)]
 
 
 def member(number, **system):

@@ -35,8 +35,8 @@ def notes(data: bytes) -> list[str]:
     return [*map(str, preview.bank_notes)]
 
 
-def has_only(data: bytes, words: str | None) -> bool:
-    return [bool(words and words in note) for note in notes(data)] == [True] * bool(words)
+def has_only(data: bytes, message: str | None) -> bool:
+    return [bool(message and message in note) for note in notes(data)] == [True] * bool(message)
 
 
 def routed_json(*numbers: str) -> bytes:
@@ -70,7 +70,7 @@ def routed_xml_without_system(*numbers: str) -> bytes:
     "build", [routed_csv, routed_payees, routed_json, routed_xml, routed_xml_without_system]
 )
 @pytest.mark.parametrize(
-    ("number", "words"),
+    ("number", "message"),
     [
         (CHASE_ROUTING, None),
         ("21000021", "21000021 is too short"),
@@ -78,8 +78,8 @@ def routed_xml_without_system(*numbers: str) -> bytes:
         ("1210003", "1210003 does not have nine digits"),
     ],
 )
-def test_invalid_routing_number_is_a_note(build, number, words):
-    assert has_only(build(BOFA_ROUTING, number), words)
+def test_invalid_routing_number_is_a_note(build, number, message):
+    assert has_only(build(BOFA_ROUTING, number), message)
 
 
 @pytest.mark.parametrize(
@@ -127,7 +127,7 @@ def swiss_csv(account: str, reference: str) -> bytes:
 
 @pytest.mark.parametrize("build", [swiss_xml, swiss_csv])
 @pytest.mark.parametrize(
-    ("account", "reference", "words"),
+    ("account", "reference", "message"),
     [
         (QR_IBAN, QR_REFERENCE, None),
         (SWISS_IBAN, "", None),
@@ -139,8 +139,8 @@ def swiss_csv(account: str, reference: str) -> bytes:
         (SWISS_IBAN, QR_REFERENCE, "not a QR-IBAN"),
     ],
 )
-def test_qr_iban_and_qr_reference_must_occur_together(build, account, reference, words):
-    assert has_only(build(account, reference), words)
+def test_qr_iban_and_qr_reference_must_occur_together(build, account, reference, message):
+    assert has_only(build(account, reference), message)
 
 
 def test_list_without_references_may_contain_a_qr_iban():

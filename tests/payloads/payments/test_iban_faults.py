@@ -136,4 +136,4 @@ def test_failed_check_names_the_owner_and_marks_the_rows(name, place):
     assert check_text([check]) == [
         ("accounts", "FAILED", f"The IBAN in {place} has wrong check digits: {MISTYPED_IBAN}.")
     ]
-    assert marks_of(check.words) == [(1, "Invalid account"), (3, "Invalid account")]
+    assert marks_of(check.message) == [(1, "Invalid account"), (3, "Invalid account")]

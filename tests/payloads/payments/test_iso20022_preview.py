@@ -381,8 +381,8 @@ def test_unreadable_amounts_prevent_the_check_of_the_sum(amount, text, count, ou
         f" negative ({text})."
     )
     assert check_text([check]) == [("totals", "NOT_CHECKED", message)]
-    assert marks_of(check.words) == [(2, "Amount unreadable"), (3, "Amount unreadable")]
-    assert check.words.is_only_about_rows is False
+    assert marks_of(check.message) == [(2, "Amount unreadable"), (3, "Amount unreadable")]
+    assert check.message.is_only_about_rows is False
     assert [other.outcome.name for other in others] == outcomes
 
 
@@ -417,7 +417,7 @@ def test_invalid_accounts_are_reported_with_their_place(order, transaction, owne
             f"The IBAN in {noun} 2 (Acme) has wrong check digits: {MISTYPED}.",
         ),
     ]
-    assert [marks_of(check.words) for check in checks] == [[], [(2, "Invalid account")]]
+    assert [marks_of(check.message) for check in checks] == [[], [(2, "Invalid account")]]
 
 
 @SCHEMES

@@ -357,7 +357,7 @@ def test_block_count_may_include_a_block_of_filler(entries, filler, stated, comp
     records = records_of(batch(*[ANN] * entries))[: entries + 4]
     records = overwritten(records, entries + 3, 13, str(stated)) + ["9" * 94] * filler
     failure = f"File control record: {STATED('Block Count', stated, computed)}"
-    assert str(read_nacha("\n".join(records)).checks[0].words) == (
+    assert str(read_nacha("\n".join(records)).checks[0].message) == (
         failure if computed else TOTALS
     )
 
@@ -382,7 +382,7 @@ def test_wrong_routing_number_names_its_entry_and_marks_only_payments():
         )
         for name in ("B", "9", "Record 8")
     ]
-    assert [marks_of(it.words) for it in checks] == [[(2, "Invalid routing number")], [], []]
+    assert [marks_of(it.message) for it in checks] == [[(2, "Invalid routing number")], [], []]
 
 
 def corporate(stated, addenda):

@@ -91,8 +91,8 @@ def test_duplicate_marks_both_payments(first, second, name):
     payments = [replace(ANNA, **first), other, replace(ANNA, number=3, **second)]
     (check,) = payment_checks.check_duplicates(payments)
     assert (check.name, check.outcome) == ("duplicates", CheckOutcome.FAILED)
-    assert str(check.words) == f"Payments 1 and 3 are the same: 1,200.00 EUR to {name}."
-    marks = [(mark.number, str(mark.label)) for mark in check.words.marks]
+    assert str(check.message) == f"Payments 1 and 3 are the same: 1,200.00 EUR to {name}."
+    marks = [(mark.number, str(mark.label)) for mark in check.message.marks]
     assert marks == [(1, "Duplicate"), (3, "Duplicate")]
 
 
@@ -115,7 +115,7 @@ def test_payments_are_not_duplicates_if_they_differ_or_pay_nothing(first, second
     payments = [replace(ANNA, **first), replace(ANNA, number=2, **second)]
     (check,) = payment_checks.check_duplicates(payments)
     assert (check.name, check.outcome) == ("duplicates", CheckOutcome.PASSED)
-    assert str(check.words) == "No payment appears twice."
+    assert str(check.message) == "No payment appears twice."
 
 
 @cases(

@@ -284,7 +284,7 @@ def test_second_account_is_an_ambiguity_unless_it_is_explained(
     )
     payment = reading.payments[0]
     assert payment.payee.account == account
-    assert payment.routing == tuple((words, other) for words in routing)
+    assert payment.routing == tuple((message, other) for message in routing)
     in_first_row = [text for text in described(reading.ambiguities) if "row 2" in text]
     assert in_first_row == [warning] * is_ambiguous
 

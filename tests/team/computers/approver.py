@@ -176,7 +176,7 @@ class ApproverComputer:
         page = self.window.page
         page.open_files([path])
         self.window.settle()
-        assert isinstance(page.state, TokenOpened), text_of(page.trouble)
+        assert isinstance(page.state, TokenOpened), text_of(page.message_bar)
         yield _checks_of(page.state)
         self._return_to_inbox()
 
@@ -218,7 +218,7 @@ class ApproverComputer:
             paths = [self._downloads / name for name in files]
         self.window.page.open_files(paths)
         self.window.settle()
-        assert self.window.page.match, text_of(self.window.page.trouble)
+        assert self.window.page.match, text_of(self.window.page.message_bar)
         self._return_to_inbox()
 
     def _flow(self) -> ApproverFlow:

@@ -26,8 +26,10 @@ def _done(ended: CommandResult) -> CommandResult:
 
 def back_up_records(home: Home, folder: Path, earlier: BackupFile | None) -> BackupFile:
     """Run ``backup create``. Only the first one shows a code, which also outlasts a move."""
-    made = _done(home.run("backup", "create", "--out", folder, "--json")).json
-    return BackupFile(Path(made["file"]), earlier.code if earlier else made["recovery_code"])
+    created = _done(home.run("backup", "create", "--out", folder, "--json")).json
+    return BackupFile(
+        Path(created["file"]), earlier.code if earlier else created["recovery_code"]
+    )
 
 
 def restore_records(home: Home, backup: BackupFile, *options: str) -> CommandResult:

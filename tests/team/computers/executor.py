@@ -14,9 +14,9 @@ from approver_gui import dependencies
 from approver_gui.cli.cluster import executor_command
 from approver_gui.cli.exit_codes import ExitCode
 from approver_gui.errors import ApproverError, HsmRefusedError
-from approver_gui.flows.cluster.roster_keeper import RosterFile
+from approver_gui.flows.cluster.roster_file import RosterFile
 from approver_gui.flows.executor.folder import ExecutorFolder
-from approver_gui.flows.executor.serving import ServingPorts, serve
+from approver_gui.flows.executor.serving import ServingDependencies, serve
 from approver_gui.flows.gate.objections import decide
 from approver_gui.flows.people.policy import PolicyEditor, WantedPolicy
 from approver_gui.hsm import requests
@@ -182,11 +182,11 @@ class ExecutorComputer:
     def _connect(self, coordinator: str, on_open: Callable[[], object]) -> ExecutorConnection:
         def run(read_line, send) -> None:
             folder = ExecutorFolder(self.home.places, self._journal())
-            ports = ServingPorts(
+            dependencies = ServingDependencies(
                 self._cluster.session, self.home.clock, read_line, send, self.errors.append, {}
             )
             try:
-                serve(folder, REQUESTERS[coordinator], ports)
+                serve(folder, REQUESTERS[coordinator], dependencies)
             except Exception as error:  # noqa: BLE001  # reported by the test's thread
                 self.errors.append(error)
 
@@ -205,7 +205,7 @@ class ExecutorComputer:
         """Return the pinned roster, the receipts, and the rejections of some operations."""
         files = (parse_request(it) if is_request(it) else parse_operation(it) for it in sheets)
         folder = ExecutorFolder(self.home.places, self._journal())
-        verdicts: Verdicts = {"the roster": folder.keeper.stored()}
+        verdicts: Verdicts = {"the roster": folder.roster_file.stored()}
         verdicts |= {it.name: it.read_bytes() for it in folder.path.glob("*.receipt.json")}
         with closing(self._connect("north", tuple)) as connection:
             for scope in {rejection_scope(file.sheet).to_text() for file in files}:
@@ -238,21 +238,21 @@ def _merged(documents: Sequence[dict]) -> bytes:
     return json.dumps({**documents[0], "signatures": list(signatures.values())}).encode()
 
 
-class PolicyOffice:
+class PolicyAuthor:
     """A computer with the latest roster. Its methods return a new roster file."""
 
     def __init__(self, home: Home, first: RosterFile) -> None:
         self._folder, self._numbers = home.folder, count(1)
         self._folder.mkdir()
         journal = Journal(self._folder / "journal.jsonl", home.clock)
-        self._keeper = RosterFile(
+        self._roster_file = RosterFile(
             self._folder / "roster.json", journal, key_owners=lambda: [OWNER]
         )
-        self._policies = PolicyEditor(self._keeper, journal, home.clock)
+        self._policies = PolicyEditor(self._roster_file, journal, home.clock)
         roster = first.stored()
         members = tuple(replace(user, person=user.username) for user in roster.members)
-        self._keeper.path.write_bytes(roster_file.dump(replace(roster, members=members)))
-        self._keeper.cluster = first.cluster
+        self._roster_file.path.write_bytes(roster_file.dump(replace(roster, members=members)))
+        self._roster_file.cluster = first.cluster
 
     def _write(self, roster: roster_file.Roster) -> Path:
         path = self._folder / f"roster-{next(self._numbers)}.json"
@@ -260,11 +260,11 @@ class PolicyOffice:
         return path
 
     def export(self) -> Path:
-        return self._write(self._keeper.load())
+        return self._write(self._roster_file.load())
 
     def _draft(self, rules: Rules):
         policy = replace(
-            self._keeper.load().policy,
+            self._roster_file.load().policy,
             requires_sheet=True,
             needed=rules.needed,
             excludes_requester=rules.excludes_requester,
@@ -281,7 +281,7 @@ class PolicyOffice:
 
     def forge(self, rules: Rules, forgery: Forgery, signers: Sequence[str], *, is_alone: bool):
         """Edit the roster. If ``is_alone``, the earlier changes are removed from it."""
-        roster, change = self._keeper.load(), policy_file.change_of(self._draft(rules))
+        roster, change = self._roster_file.load(), policy_file.change_of(self._draft(rules))
         before = {
             Forgery.TOO_FEW_KEYS: change.before,
             Forgery.NO_RULES_BEFORE: policy_file.QuorumPolicy(Policy()),

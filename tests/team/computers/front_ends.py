@@ -66,10 +66,10 @@ class Home:
         """Run a command that needs no cluster. Every prompt is answered with the passphrase."""
         out, err = io.StringIO(), io.StringIO()
         terminal = Terminal(out, err, _passphrase, _passphrase)
-        ports = Dependencies(
+        dependencies = Dependencies(
             terminal, {}, self.clock, no_keyring, FAST_ARGON2, RELEASED_AT, drives=self.drives
         )
-        code = main(["--home", str(self.folder), *map(str, argv)], ports)
+        code = main(["--home", str(self.folder), *map(str, argv)], dependencies)
         return CommandResult(code, out.getvalue(), err.getvalue())
 
 
@@ -146,7 +146,7 @@ class PageWindow:
     def __init__(self, context, page: QWidget, is_busy: Callable[[], bool] = bool) -> None:
         self.context, self.page, self._is_busy, self._errors = context, page, is_busy, []
         context.worker.crashed.connect(self._errors.append)
-        context.trouble.connect(self._errors.append)
+        context.error_occurred.connect(self._errors.append)
         self._answers = QTimer(context, interval=20)
         self._answers.timeout.connect(self._answer_message_box)
         self.settle()

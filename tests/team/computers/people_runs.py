@@ -120,7 +120,7 @@ class RunningOperation:
         screen: StringIO,
     ) -> None:
         self._flow, self._token, self._screen = flow, token, screen
-        self.code, self._ident = None, ""
+        self.code, self._ceremony_id = None, ""
         self._try(lambda: self._begin(operation, abandoned))
 
     def _try(self, step: Callable[[], object]) -> None:
@@ -145,14 +145,14 @@ class RunningOperation:
             self.code = ExitCode.DONE
             return
         ceremony = flow.request(operation, "Maintenance", abandon=abandoned).ceremonies[-1]
-        self._ident = ceremony.id
+        self._ceremony_id = ceremony.id
         self._token.write_bytes(ceremony.original)
         _save_next_to(self._token, {".sheet.json": attached_files(ceremony).sheet})
 
     def _execute(self) -> None:
         paths = sorted(self._token.parent.glob("*.signed.*"))
-        self._flow.add(self._ident, [(path.name, path.read_bytes()) for path in paths])
-        execute_ceremony(self._flow, self._ident)
+        self._flow.add(self._ceremony_id, [(path.name, path.read_bytes()) for path in paths])
+        execute_ceremony(self._flow, self._ceremony_id)
         self.code = ExitCode.DONE
 
     def poll(self) -> None:
@@ -227,8 +227,8 @@ class RunningMove:
         self._stop = new = progress.stop
         failure = (new.error.title, new.error.detail) if self.has_failed else ()
         notes = *progress.notes, *(row.note for row in progress.changes if row.note)
-        for words in (*notes, *getattr(new, "warnings", ()), *failure):
-            print(words, file=self._screen)
+        for message in (*notes, *getattr(new, "warnings", ()), *failure):
+            print(message, file=self._screen)
         if isinstance(new, RegistrationStop) and isinstance(stop, RegistrationStop):
             print(new.warning or "", file=self._screen)
             return bool(new.key_fingerprint and not stop.key_fingerprint)

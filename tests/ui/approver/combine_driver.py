@@ -29,7 +29,7 @@ class CombineDriver:
         return next(row for row in self.page.rows if row.line.file.name.endswith(name))
 
     def status(self, name):
-        return self.row(name).line.username, plain(self.row(name).status.words.text())
+        return self.row(name).line.username, plain(self.row(name).status.message_label.text())
 
     def rename(self, name, username):
         field = self.row(name).username
@@ -44,4 +44,4 @@ class CombineDriver:
 
     @property
     def note(self):
-        return plain(self.page.note.words.text())
+        return plain(self.page.note.message_label.text())

@@ -39,11 +39,11 @@ def ask(approver: Stage) -> ApproveDialog:
 
 
 def sign_again(approver: Stage, odd_card: OddCard, dialog: ApproveDialog) -> None:
-    assert "Smart card not found" in dialog.trouble.accessibleName()
+    assert "Smart card not found" in dialog.message_bar.accessibleName()
     assert not dialog.waiting.isVisible()
     assert approver.context.unlocked is None
-    assert approver.acts()[-1] == "approval_decided"
-    odd_card.put_in()
+    assert approver.event_names()[-1] == "approval_decided"
+    odd_card.insert()
     dialog.passphrase.setText(PIN)
     approver.click(dialog.primary)
     assert isinstance(approver.page.state, TokenSaved)
@@ -84,9 +84,9 @@ def test_rejection_waits_until_removed_smart_card_is_reinserted(approver, odd_ca
     dialog.passphrase.setText(PIN)
     dialog.reason.setText("Not agreed")
     approver.click(dialog.primary)
-    assert "Smart card not found" in dialog.trouble.accessibleName()
-    assert "token_rejected" not in approver.acts()
-    odd_card.put_in()
+    assert "Smart card not found" in dialog.message_bar.accessibleName()
+    assert "token_rejected" not in approver.event_names()
+    odd_card.insert()
     dialog.passphrase.setText(PIN)
     approver.click(dialog.primary)
     (path,) = approver.drive.glob("*.rejected.json")
@@ -102,4 +102,4 @@ def test_rejection_waits_until_removed_smart_card_is_reinserted(approver, odd_ca
     dialog.reason.setText("Not agreed")
     approver.click(dialog.no_key.link)
     approver.click(dialog.unsigned)
-    assert approver.acts().count("token_rejected") == 2
+    assert approver.event_names().count("token_rejected") == 2

@@ -40,7 +40,7 @@ def reject_with_signature(stage):
 
 
 def links_after_rejection(stage):
-    buttons = stage.page.trouble.findChildren(QPushButton)
+    buttons = stage.page.message_bar.findChildren(QPushButton)
     return [it for it in buttons if it.isVisible() and "Combine" in it.text()]
 
 
@@ -128,7 +128,7 @@ def test_review_link_opens_the_review_and_signs_nothing(custodian):
 
     assert stage.page.review.approve.isVisible()
     assert stage.page.state.token == BARE_TOKEN
-    assert JournalEvent.TOKEN_SIGNED not in stage.acts()
+    assert JournalEvent.TOKEN_SIGNED not in stage.event_names()
 
 
 def test_review_link_refuses_a_file_that_was_replaced(custodian):
@@ -321,7 +321,7 @@ def test_link_does_not_complete_the_next_token_with_a_spare_signature(custodian)
     assert state.selection.original.token == NEXT_TOKEN
     assert not custodian.page.save.isEnabled()
     assert len(state.files) == 6
-    assert "ben.sig" in plain(custodian.page.set_aside.words.text())
+    assert "ben.sig" in plain(custodian.page.set_aside.message_label.text())
 
 
 def test_link_keeps_an_early_signature_if_the_listed_token_expired_long_ago(custodian):

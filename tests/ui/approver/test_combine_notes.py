@@ -44,7 +44,7 @@ def switch(custodian, name):
 
 
 def set_aside(custodian):
-    return plain(custodian.page.set_aside.words.text())
+    return plain(custodian.page.set_aside.message_label.text())
 
 
 @pytest.mark.parametrize("age_s", [0, 20], ids=["same second", "older"])
@@ -59,7 +59,7 @@ def test_other_valid_token_is_saved_after_one_click(custodian, age_s):
         "other.json", *(sign(custodian, it, other, f"other.{it}.sig") for it in users)
     )
 
-    assert "already combined" in plain(custodian.page.other_tokens.words.text())
+    assert "already combined" in plain(custodian.page.other_tokens.message_label.text())
     switch(custodian, "other.json")
 
     assert not offered(custodian)

@@ -37,7 +37,7 @@ def test_baseline_updates_the_open_review(approver):
 def test_baseline_refuses_the_reviewed_payload_and_other_files_by_name(approver):
     payload = open_salaries(approver)
     dialog = offer_baseline(approver, (payload + b"\n", "copy.xml"))
-    assert "copy.xml has the same payments" in visible_text(dialog.trouble)
+    assert "copy.xml has the same payments" in visible_text(dialog.message_bar)
     dialog.add(
         [
             approver.write_file(payments(salary_rows(2)), "good.xml"),
@@ -45,7 +45,7 @@ def test_baseline_refuses_the_reviewed_payload_and_other_files_by_name(approver)
         ]
     )
     approver.settle()
-    assert "bad.txt" in visible_text(dialog.trouble)
+    assert "bad.txt" in visible_text(dialog.message_bar)
     assert not dialog.primary.isEnabled()
     assert approver.context.approving.profiles.all() == ((), ())
 
@@ -72,7 +72,7 @@ def test_profile_can_be_created_without_an_open_file(approver):
     dialog.reference.setText("0x220e")
     dialog.requester.setText("not a name")
     approver.click(dialog.primary)
-    assert "not a valid HSM user name" in visible_text(dialog.trouble)
+    assert "not a valid HSM user name" in visible_text(dialog.message_bar)
     dialog.requester.setText("anna")
     approver.click(dialog.primary)
     ((profile,), _damaged) = approver.context.approving.profiles.all()

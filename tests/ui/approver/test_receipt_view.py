@@ -38,13 +38,13 @@ def test_review_states_that_a_key_usage_token_can_sign_anything(approver):
 @pytest.mark.parametrize("source", ["file", "folder", "code"])
 def test_matching_receipt_is_recorded_and_clears_pending_approval(approver, source):
     data = dump(approve(approver))
-    approver.turn_to(2)
+    approver.select_page(2)
     journal = approver.controller.journal
     approver.click(journal.show_pending)
     dialog = approver.dialog(PendingApprovalsDialog)
     assert len(dialog.table.rows.rows) == 1
     dialog.close()
-    approver.turn_to(0)
+    approver.select_page(0)
     if source == "code":
         approver.page.read_code()
         approver.dialog(ReadCodeDialog).take_texts(split(pack_files({"r.json": data})).texts)
@@ -53,10 +53,13 @@ def test_matching_receipt_is_recorded_and_clears_pending_approval(approver, sour
         path = approver.write_file(data, "r.json")
         approver.open_files(path if source == "file" else path.parent)
     assert "The approved key signed what you approved" in visible_text(approver.page.receipt)
-    assert (approver.acts()[-1], approver.page.token_queue.waiting) == ("receipt_matched", 0)
+    assert (approver.event_names()[-1], approver.page.token_queue.waiting) == (
+        "receipt_matched",
+        0,
+    )
     approver.click(approver.page.receipt.next)
     assert approver.page.blank.isVisible()
-    approver.turn_to(2)
+    approver.select_page(2)
     assert not journal.receipts.isVisible()
 
 
@@ -68,9 +71,9 @@ def test_receipt_for_another_payload_causes_a_stop(approver):
     assert (
         approver.page.receipt.headline.text() == "This receipt does not match what you approved"
     )
-    assert "receipt_matched" not in approver.acts()
+    assert "receipt_matched" not in approver.event_names()
     approver.open_files(approver.write_file(dump(receipt)[:-40], "damaged.json"))
-    assert "Invalid receipt" in visible_text(approver.page.trouble)
+    assert "Invalid receipt" in visible_text(approver.page.message_bar)
     assert not approver.page.receipt.isVisible()
 
 
@@ -81,7 +84,7 @@ def test_sha384_receipt_is_recorded_only_after_comparison_with_the_payload(appro
     assert approver.page.match.verdict is Verdict.DOUBT
     approver.choose(approver.write_file(b"another file", "wrong.csv"))
     approver.click(approver.page.receipt.compare)
-    assert "This is not the approved file" in visible_text(approver.page.trouble)
+    assert "This is not the approved file" in visible_text(approver.page.message_bar)
     assert approver.page.match.verdict is Verdict.DOUBT
     approver.choose(approver.write_file(PAYLOAD, "copy.csv"))
     approver.click(approver.page.receipt.compare)
@@ -93,7 +96,7 @@ def test_journal_tab_counts_only_approvals_that_expect_a_receipt(approver):
     approver.click(approver.page.done.next)
     approver.open()
     approver.approve()
-    approver.turn_to(2)
+    approver.select_page(2)
     assert len(approver.book.find("token_signed")) == 2
     assert "Approvals without a receipt: 1" in visible_text(
         approver.controller.journal.receipts

@@ -125,7 +125,7 @@ def test_batch_needs_the_passphrase_once_to_accept_and_once_to_confirm(approver)
     dialog = ask_to_sign_batch(approver, "wrong wrong wrong")
     approver.click(dialog.primary)
     assert "Wrong passphrase" in visible_text(dialog)
-    assert "request_accepted" not in approver.acts()
+    assert "request_accepted" not in approver.event_names()
     dialog.passphrase.setText(PASSPHRASE)
     approver.click(dialog.primary)
     assert approver.outcomes() == ["accepted", "rejected", "accepted"]
@@ -140,7 +140,10 @@ def test_batch_needs_the_passphrase_once_to_accept_and_once_to_confirm(approver)
     approver.open_files(approver.drive)
     sign_batch(approver)
     assert page.done.headline.text() == "2 approvals saved"
-    assert (approver.acts().count("token_signed"), approver.context.unlocked) == (2, None)
+    assert (approver.event_names().count("token_signed"), approver.context.unlocked) == (
+        2,
+        None,
+    )
 
 
 def test_batch_that_cannot_be_saved_is_kept_and_saved_in_another_folder(approver):
@@ -157,13 +160,13 @@ def test_batch_that_cannot_be_saved_is_kept_and_saved_in_another_folder(approver
 
 def test_requests_that_expire_before_signing_are_named_and_not_signed(approver):
     approver.click(_accept_two_and_let_the_first_expire(approver).primary)
-    assert "Not signed: a.request.json" in visible_text(approver.page.trouble)
+    assert "Not signed: a.request.json" in visible_text(approver.page.message_bar)
     assert approver.outcomes() == ["waiting", "accepted"]
     assert approver.dialogs(SignBatchDialog) == []
 
 
 @contextmanager
-def _polling_before_saving(approver: Stage, act: str) -> Iterator[list[str]]:
+def _polling_before_saving(approver: Stage, event: str) -> Iterator[list[str]]:
     """Hold the worker between a decision and its saved file, as a slow disk would, and poll.
 
     Yields a list that receives the page's text at that moment.
@@ -176,7 +179,7 @@ def _polling_before_saving(approver: Stage, act: str) -> Iterator[list[str]]:
     approver.settle()
 
     def hold() -> None:
-        if threading.get_ident() in writer and act in journal.read_text("utf-8"):
+        if threading.get_ident() in writer and event in journal.read_text("utf-8"):
             is_held.set()
             gate.wait()
 
@@ -208,7 +211,7 @@ def test_reply_is_written_once_and_the_warning_stays_if_the_inbox_polls_during_a
         dialog.primary.click()
     assert "the drive again" not in shown[0]
     assert "Reply ready to return" not in shown[0]
-    assert "Not signed: a.request.json (a.txt)" in visible_text(slow.page.trouble)
+    assert "Not signed: a.request.json (a.txt)" in visible_text(slow.page.message_bar)
     assert "stored reply" not in visible_text(slow.page)
     assert [path.name for path in slow.drive.glob("*.signed*")] == [
         "b.user1.signed.request.json"
@@ -235,10 +238,10 @@ def test_refusal_remains_when_the_stored_reply_of_its_batch_is_saved(approver):
     dialog = _accept_two_and_let_the_first_expire(approver)
     away = approver.drive.rename(approver.folder / "away")
     approver.click(dialog.primary)
-    assert "Cannot write" in visible_text(approver.page.trouble)
+    assert "Cannot write" in visible_text(approver.page.message_bar)
     away.rename(approver.drive)
     poll(approver)
-    assert "Not signed: a.request.json" in visible_text(approver.page.trouble)
+    assert "Not signed: a.request.json" in visible_text(approver.page.message_bar)
     assert "Cannot write" not in visible_text(approver.page)
     assert "Your stored reply was saved" in visible_text(approver.page)
 
@@ -252,7 +255,7 @@ def test_error_about_another_file_remains_when_a_stored_reply_is_saved(approver)
     approver.open_files(approver.folder / "gone.json")
     away.rename(approver.drive)
     poll(approver)
-    assert "gone.json: Cannot read the file" in visible_text(approver.page.trouble)
+    assert "gone.json: Cannot read the file" in visible_text(approver.page.message_bar)
     assert "Your stored reply was saved" in visible_text(approver.page)
 
 
@@ -316,7 +319,7 @@ def test_acceptance_is_withdrawn_from_the_list_only_after_confirmation(approver)
         else:
             dialog.reject()
         approver.settle()
-        assert ("acceptance_withdrawn" in approver.acts()) is is_confirmed
+        assert ("acceptance_withdrawn" in approver.event_names()) is is_confirmed
     assert "You withdrew your acceptance of march.txt" in visible_text(page)
     assert "To confirm" not in dict(listed(page)).values()
     approver.open_files(send_token(approver, "march"))

@@ -7,8 +7,8 @@ import pytest
 
 from approver_gui.flows.approving.inbox.scan import MAX_SKIPPED_SCANS, InboxScanner
 from approver_gui.flows.approving.states import TokenSigned
-from approver_gui.flows.files import media
 from approver_gui.flows.folder_timeout import SilentFolderError, time_limit
+from approver_gui.flows.user_files import media
 from tests.keys.stand_ins import PASSPHRASE
 from tests.ui.approver.requests import poll, send_operation
 

@@ -96,11 +96,11 @@ def every_backup_scene(stage: Stage, size: tuple[int, int]) -> Iterator[tuple[st
     stage.book.record(JournalEvent.TOKEN_REJECTED)
     stage.clock.move(days=8)
     folder.rename(away := stage.drive / "away")
-    banner.look()
+    banner.refresh()
     stage.settle()
     yield "backups: overdue", window
     away.rename(folder)
-    banner.look()
+    banner.refresh()
     stage.settle()
     yield from _test_scenes(stage, folder, code)
     yield from _restore_scenes(stage, folder, code)

@@ -56,7 +56,7 @@ class Computer:
 
     def wait(self, **step: float) -> None:
         self.stage.clock.move(**step)
-        banner_of(self.stage).look()
+        banner_of(self.stage).refresh()
         self.stage.settle()
 
     @property
@@ -211,7 +211,7 @@ def test_reminder_appears_after_seven_days_if_backups_were_never_set_up(stage):
     stage.book.record(JournalEvent.TOKEN_REJECTED)
     for step, is_shown in (({"days": 7, "seconds": -1}, False), ({"seconds": 1}, True)):
         stage.clock.move(**step)
-        banner.look()
+        banner.refresh()
         stage.settle()
         assert banner.isVisible() == is_shown
     user.click("Back up records")
@@ -289,7 +289,7 @@ def test_newer_records_are_set_aside_only_on_request(computer):
     computer.user.type("Recovery code", computer.code)
     computer.user.click("Set aside and restore")
     assert "Decisions set aside: 1." in str(dialog.restored.notes[0])
-    assert (dialog.restored.kept / "state/journal.jsonl").exists()
+    assert (dialog.restored.aside_folder / "state/journal.jsonl").exists()
 
 
 def test_window_without_backups_offers_none(keyless_stage):
@@ -434,7 +434,7 @@ def test_backing_up_a_key_again_asks_for_the_code_and_the_passphrase(computer):
 def test_earlier_passphrase_does_not_hide_that_the_backup_is_missing(computer):
     (computer.folder / "user1.key-backup.json").unlink()
     computer.stage.book.record(JournalEvent.PASSPHRASE_CHANGED, key="user1")
-    computer.stage.turn_to(1)
+    computer.stage.select_page(1)
     computer.user.read("no readable backup of key user1")
 
 
@@ -445,7 +445,7 @@ def test_key_that_the_folder_lacks_is_named_in_the_dialog_and_on_the_keys_tab(co
     computer.user.click("Include key")
     computer.user.read("no readable backup of key user1")
     computer.user.click("Back up now")
-    computer.stage.turn_to(1)
+    computer.stage.select_page(1)
     computer.user.read("no readable backup of key user1")
     assert "Backed up" not in computer.user.text
     computer.user.click("Delete")
@@ -515,7 +515,7 @@ def test_folder_with_only_a_key_restores_it(stage):
 @pytest.mark.long
 def test_new_code_without_the_key_is_flagged(computer):
     user = computer.user
-    computer.stage.turn_to(1)
+    computer.stage.select_page(1)
     user.choose_from_menu("Back up")
     user.click("Use a new recovery code")
     assert "will not restore" not in user.text
@@ -530,7 +530,7 @@ def test_new_code_without_the_key_is_flagged(computer):
 def test_backup_of_a_key_keeps_the_folder_for_automatic_backups(computer):
     user = computer.user
     computer.away.mkdir()
-    computer.stage.turn_to(1)
+    computer.stage.select_page(1)
     user.click(r"Back up\.\.\.")
     user.click_and_choose("Choose", computer.away)
     user.read("Automatic backups still go to")
@@ -574,7 +574,7 @@ def test_only_the_chosen_key_file_is_preselected(computer, tmp_path):
 
 def test_smart_card_key_is_not_offered(stage):
     key = SmartCardKey("card", NOW, "card.so", "S1", "Card", "01", a_key().public)
-    stage.store.on_cards.put_in(key)
+    stage.store.on_cards.add(key)
     user = user_of(with_backups(stage))
     user.choose_from_menu("Back up")
     boxes = user.controls(QAbstractButton, "Include key")
@@ -587,11 +587,11 @@ def test_reminder_is_hidden_only_while_a_review_is_shown(stage):
     stage.book.record(JournalEvent.TOKEN_REJECTED)
     stage.open()
     stage.clock.move(days=7)
-    banner.look()
+    banner.refresh()
     stage.settle()
     assert not banner.isVisible()
     for page, is_shown in ((1, True), (0, False)):
-        stage.turn_to(page)
+        stage.select_page(page)
         assert banner.isVisible() == is_shown
     stage.page.show_list()
     assert banner.isVisible()

@@ -116,7 +116,7 @@ def test_released_backup_in_the_approvers_window(keyless_stage, released, is_dam
 
 def test_own_backup_passes_only_with_its_code_and_passphrase(stage, backed_up):
     user, code, _folder = backed_up
-    acts = stage.acts()
+    events = stage.event_names()
     user.choose_from_menu("Test backup")
     run_test(user, new_recovery_code().reveal().decode())
     assert "belongs to another backup" in user.text
@@ -124,7 +124,7 @@ def test_own_backup_passes_only_with_its_code_and_passphrase(stage, backed_up):
     assert (heading(user), "Key user1 does not open" in user.text) == (FAILED, True)
     run_test(user, code)
     assert (heading(user), "Decisions in the journal: 2." in user.text) == (PASSED, True)
-    assert stage.acts() == acts
+    assert stage.event_names() == events
 
 
 @pytest.mark.parametrize(

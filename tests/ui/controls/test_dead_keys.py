@@ -199,7 +199,7 @@ def test_window_signs_with_the_old_reading_and_offers_a_change(approver):
     dialog.passphrase.setText(ACCENTED)
     approver.click(dialog.primary)
     notice = approver.window.findChild(MessagePanel, "lost_accents")
-    assert "user1 was set without the accents" in notice.words.text()
+    assert "user1 was set without the accents" in notice.message_label.text()
     approver.click(notice.findChild(QPushButton))
     change = approver.dialog(PassphraseDialog)
     change.old.setText(ACCENTED)

@@ -14,14 +14,14 @@ from approver_gui.ui.controls.dialogs import SecretField, TaskDialog, if_open
 from approver_gui.ui.controls.widgets import Label, button
 from tests.ui.findings import visible_text
 
-TROUBLE = RefusedError(say("Not so"), say("It is so. " * 60), say("Do this. " * 30))
+ERROR = RefusedError(say("Not so"), say("It is so. " * 60), say("Do this. " * 30))
 ENTER = Qt.Key.Key_Return
 
 
 class Question(TaskDialog):
     def __init__(self) -> None:
         super().__init__("Which name?", "Take the name", None)
-        self.acts = 0
+        self.submissions = 0
         self.why = self.note("A note that is long enough to go on in a second line. " * 4)
         self.name = QLineEdit()
         self.field("Name", self.name)
@@ -30,8 +30,8 @@ class Question(TaskDialog):
     def is_complete(self) -> bool:
         return bool(self.name.text())
 
-    def act(self) -> None:
-        self.acts += 1
+    def submit(self) -> None:
+        self.submissions += 1
 
 
 @pytest.fixture
@@ -71,7 +71,7 @@ def test_busy_dialog_cannot_be_clicked_or_closed(named, qtbot):
     named.primary.click()
     QTest.keyClick(named, Qt.Key.Key_Escape)
     named.close()
-    assert (named.isVisible(), named.acts) == (True, 1)
+    assert (named.isVisible(), named.submissions) == (True, 1)
     with qtbot.waitSignal(named.accepted):
         named.succeed()
     assert not named.isVisible()
@@ -80,9 +80,9 @@ def test_busy_dialog_cannot_be_clicked_or_closed(named, qtbot):
 def test_failure_keeps_dialog_open_and_shows_whole_error_until_retry(named, qtbot):
     before = named.height()
     named.primary.click()
-    named.fail(TROUBLE)
+    named.fail(ERROR)
     assert (named.isVisible(), named.name.text()) == (True, "user1")
-    assert named.focusWidget() is named.trouble
+    assert named.focusWidget() is named.message_bar
     assert not named.findChildren(QProgressBar)[0].isVisible()
     labels = [label for label in named.findChildren(Label) if label.isVisible()]
     assert len(labels) > 4
@@ -91,7 +91,7 @@ def test_failure_keeps_dialog_open_and_shows_whole_error_until_retry(named, qtbo
     )
     assert named.height() > before
     named.primary.click()
-    assert (named.acts, named.trouble.isVisible()) == (2, False)
+    assert (named.submissions, named.message_bar.isVisible()) == (2, False)
     before = named.height()
     named.why.show_text("These words take several lines. " * 40)
     qtbot.waitUntil(lambda: named.height() > before)
@@ -107,7 +107,7 @@ def test_cancel_escape_and_close_button_reject_dialog(question, qtbot):
         question.open()
         with qtbot.waitSignal(question.rejected):
             leave()
-    assert question.acts == 0
+    assert question.submissions == 0
 
 
 def test_enter_key_moves_focus_to_an_empty_field_or_else_to_the_primary_button(question):
@@ -118,20 +118,20 @@ def test_enter_key_moves_focus_to_an_empty_field_or_else_to_the_primary_button(q
     assert question.focusWidget() is question.name
     question.name.setText("user1")
     QTest.keyClick(question.name, ENTER)
-    assert (question.acts, question.focusWidget()) == (0, question.primary)
+    assert (question.submissions, question.focusWidget()) == (0, question.primary)
     QTest.keyClick(question.primary, ENTER)
-    assert question.acts == 1
+    assert question.submissions == 1
 
 
 def test_enter_key_submits_a_reversible_action_unless_it_is_auto_repeated(named):
-    named.enter_acts = True
+    named.enter_submits = True
     for widget in (named.name, named.primary):
         plain = Qt.KeyboardModifier.NoModifier
         repeated = QKeyEvent(QEvent.Type.KeyPress, ENTER, plain, "\r", autorep=True)
         QCoreApplication.sendEvent(widget, repeated)
-    assert named.acts == 0
+    assert named.submissions == 0
     QTest.keyClick(named.name, ENTER)
-    assert named.acts == 1
+    assert named.submissions == 1
 
 
 def test_tab_key_visits_the_fields_then_cancel_then_the_primary_button(named):

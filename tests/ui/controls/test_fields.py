@@ -16,16 +16,16 @@ from approver_gui.ui.controls.widgets import CheckBox
 
 # --- Check box with wrapping text ---
 
-WORDS = "Keep the key unlocked until nobody has touched this machine for two minutes"
+LONG_TEXT = "Keep the key unlocked until nobody has touched this machine for two minutes"
 
 
 def test_narrow_check_box_wraps_without_losing_words(show):
-    check_box = show(CheckBox(WORDS))
+    check_box = show(CheckBox(LONG_TEXT))
     whole, narrow = check_box.sizeHint(), check_box.minimumSizeHint().width()
     assert check_box.heightForWidth(whole.width()) == whole.height()
     assert narrow < whole.width()
     assert check_box.heightForWidth(narrow) > 2 * whole.height()
-    assert " ".join(check_box._lines(narrow).split("\n")) == check_box.text() == WORDS
+    assert " ".join(check_box._lines(narrow).split("\n")) == check_box.text() == LONG_TEXT
     check_box.resize(narrow, check_box.heightForWidth(narrow))
     image = check_box.grab().toImage()
     last = range(image.height() - 14, image.height())
@@ -154,5 +154,5 @@ def test_drop_area_copies_local_files_and_refuses_other_urls(show, qtbot):
 def test_check_box_can_be_painted_before_its_new_label_was_measured(show):
     check_box = show(CheckBox("Short"))
     before = check_box.grab().toImage()
-    check_box.setText(WORDS)
+    check_box.setText(LONG_TEXT)
     assert check_box.grab().toImage() != before

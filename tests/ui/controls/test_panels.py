@@ -18,7 +18,7 @@ def buttons(bar: MessageBar) -> list[QPushButton]:
 
 def test_background_success_keeps_an_error_and_its_offer(qtbot):
     qtbot.addWidget(bar := MessageBar())
-    bar.show_trouble(an_error("Not signed"))
+    bar.show_error(an_error("Not signed"))
     bar.offer("Try again", lambda: None)
     bar.add_done("Saved")
     assert (bar.accessibleName(), bar.property("panel")) == ("Not signed", "stop")
@@ -31,12 +31,12 @@ def test_background_success_keeps_an_error_and_its_offer(qtbot):
 def test_background_error_stays_until_it_is_dismissed_or_its_cause_is_gone(qtbot):
     qtbot.addWidget(bar := MessageBar())
     for _poll in range(3):
-        bar.add_trouble(an_error("Cannot read"), "drive")
-        bar.add_trouble(an_error("Cannot copy"))
+        bar.add_error(an_error("Cannot read"), "drive")
+        bar.add_error(an_error("Cannot copy"))
     bar.show_done("Saved")
-    bar.show_trouble(None)
+    bar.show_error(None)
     assert [visible_text(bar).count(text) for text in ("read", "copy", "Saved")] == [1, 1, 0]
-    bar.add_trouble(None, "drive")
+    bar.add_error(None, "drive")
     assert bar.accessibleName() == "Cannot copy"
     (dismiss,) = buttons(bar)
     dismiss.click()

@@ -216,7 +216,7 @@ def test_visible_rows_are_exported_without_overwriting(listed, tmp_path: Path):
     listed.bar.export_button.click()  # the file dialog is cancelled
     path = tmp_path / "keys.csv"
     listed.choose(path)
-    with listed.bot.waitSignal(listed.bar.said):
+    with listed.bot.waitSignal(listed.bar.status_changed):
         listed.bar.export_button.click()
     text = path.read_bytes().decode("utf-8-sig")
     rows = list(csv.reader(StringIO(text, newline=""), delimiter=separator()))

@@ -23,17 +23,17 @@ def test_unsaved_signature_is_shown_and_copied_in_full(qtbot, size):
     error = not_saved_error(signature, DISK_FULL, None)
     assert signature.base64 in str(error)
     qtbot.addWidget(bar := MessageBar())
-    bar.show_trouble(error)
+    bar.show_error(error)
     assert bar.full_text.toPlainText() == signature.base64
     bar.findChild(QPushButton).click()
     assert QApplication.clipboard().text() == signature.base64
-    bar.show_trouble(DISK_FULL)
+    bar.show_error(DISK_FULL)
     assert not bar.full_text.isVisible()
 
 
 def labels_for_long_ssh_error(qtbot):
     qtbot.addWidget(bar := MessageBar())
-    bar.show_trouble(refused("All use is monitored. " * 60 + "Connection closed"))
+    bar.show_error(refused("All use is monitored. " * 60 + "Connection closed"))
     assert "Connection closed" in bar.full_text.toPlainText()
     return " ".join(label.text() for label in bar.findChildren(QLabel))
 

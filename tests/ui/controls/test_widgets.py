@@ -31,8 +31,8 @@ from approver_gui.ui.controls.widgets import (
     Label,
     StatusButton,
     button,
-    button_words,
     plain_tip,
+    safe_button_text,
 )
 from tests.ui.findings import visible_text
 
@@ -135,7 +135,7 @@ def test_tool_tips_and_buttons_show_names_literally():
         document = QTextDocument()
         document.setHtml(tip)
         assert document.toPlainText() == name
-        assert button_words(f"{name}\u202e") == name.replace("&", "&&") + "\\u{202e}"
+        assert safe_button_text(f"{name}\u202e") == name.replace("&", "&&") + "\\u{202e}"
 
 
 # --- Focus ---
@@ -264,7 +264,7 @@ def test_digest_list_shows_comparison_words_for_each_entry(show):
 
 # --- Error messages and crash reports ---
 
-TROUBLE = FileAccessError(
+ERROR = FileAccessError(
     say("Cannot read the file"),
     say("{path}: The medium was removed.").format(path="/media/<b>\u202estick</b>"),
     say("Check the drive and open the file again."),
@@ -274,7 +274,7 @@ TROUBLE = FileAccessError(
 def test_error_shows_title_cause_and_hint_until_cleared(qtbot):
     bar = MessageBar()
     assert bar.isHidden()
-    bar.show_trouble(TROUBLE, about="re\u202equest.json")
+    bar.show_error(ERROR, about="re\u202equest.json")
     assert not bar.isHidden()
     assert visible_text(bar).splitlines() == [
         "re\\u{202e}quest.json: Cannot read the file",
@@ -283,9 +283,9 @@ def test_error_shows_title_cause_and_hint_until_cleared(qtbot):
     ]
     assert bar.accessibleName() == visible_text(bar).splitlines()[0]
     assert "Check the drive" in bar.accessibleDescription()
-    bar.show_trouble(None)
+    bar.show_error(None)
     assert bar.isHidden()
-    box = show_error(TROUBLE, None)  # not tied to a page, and not blocking
+    box = show_error(ERROR, None)  # not tied to a page, and not blocking
     qtbot.addWidget(box)
     assert (box.isVisible(), box.text()) == (True, "Cannot read the file")
     assert box.informativeText().endswith("Check the drive and open the file again.")

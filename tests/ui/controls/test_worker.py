@@ -135,26 +135,26 @@ def test_finish_waits_for_all_jobs_and_discards_results(worker, qtbot):
 
 
 def test_paused_background_search_does_not_block_worker_shutdown(worker, qtbot):
-    may_go_on = threading.Event()
+    may_continue = threading.Event()
     results: list[int] = []
     asked = threading.Event()
 
     def is_allowed() -> bool:
         asked.set()
-        return may_go_on.is_set()
+        return may_continue.is_set()
 
-    search = BackgroundSearch(iter(range(3)), results.extend, may_go_on=is_allowed)
+    search = BackgroundSearch(iter(range(3)), results.extend, may_continue=is_allowed)
     worker.search(search, pytest.fail)
     qtbot.waitUntil(asked.is_set)
     assert worker.is_busy
     assert results == []
-    may_go_on.set()
+    may_continue.set()
     qtbot.waitUntil(lambda: not worker.is_busy)
     assert results == [0, 1, 2]
-    may_go_on.clear()
+    may_continue.clear()
     asked.clear()
     worker.search(
-        BackgroundSearch(iter([9]), results.extend, may_go_on=is_allowed), pytest.fail
+        BackgroundSearch(iter([9]), results.extend, may_continue=is_allowed), pytest.fail
     )
     qtbot.waitUntil(asked.is_set)
     worker.finish()

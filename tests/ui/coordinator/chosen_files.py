@@ -59,7 +59,9 @@ class ChosenFileWindow:
         """Copy the selected tokens to the drive, and return their folder."""
         self.poll()
         self.press(
-            self.page.batch_view.hand_out if self.page.board.batch else self.page.view.hand_out
+            self.page.batch_view.hand_out
+            if self.page.page_state.batch
+            else self.page.view.hand_out
         )
         self.poll()
         (folder,) = self.stage.drive.glob(f"*-{ceremony.operation_id}")
@@ -73,7 +75,9 @@ class ChosenFileWindow:
 
         self.stage.when_modal(QMessageBox, confirm)
         self.press(
-            self.page.batch_view.give_up if self.page.board.batch else self.page.view.give_up
+            self.page.batch_view.give_up
+            if self.page.page_state.batch
+            else self.page.view.give_up
         )
 
     def expire(self) -> None:
@@ -86,7 +90,7 @@ class ChosenFileWindow:
             ("a.json", self.stage.signed_by(ceremony, "user2", "user3")),
             ("a.sheet.json", approved_sheet(ceremony.sheet, "user2", "user3")),
         )
-        self.press(self.page.view.act)
+        self.press(self.page.view.main_button)
 
     def add(self, *files) -> None:
         self.page.take_files(files)
@@ -100,7 +104,7 @@ class ChosenFileWindow:
 
     def poll(self) -> None:
         for _scan in range(3):
-            self.page.watch.look()
+            self.page.watch.scan()
             self.settle()
 
     def settle(self) -> None:

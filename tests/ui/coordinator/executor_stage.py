@@ -32,7 +32,7 @@ class ExecutorStage(CoordinatorStage):
         self.sessions.append(dependencies.open_hsm(connection))
         return self.sessions[-1]
 
-    def setup_ports(self) -> SetupDependencies:
+    def setup_dependencies(self) -> SetupDependencies:
         def store(folder: Path) -> KeyStore:
             return KeyStore(folder, no_keyring, now, FAST_ARGON2, AUTHORITY)
 
@@ -49,8 +49,8 @@ class ExecutorStage(CoordinatorStage):
             self.controller.connecting.connect_to(parse(self.host.via))
             self.settle()
         members = tuple(RosterUser(u, "crypto-user", u, key_of(u).public) for u in USERS)
-        self.context.keeper.load()
-        self.context.keeper.save(Roster(members), {member.user_id for member in members})
+        self.context.roster_file.load()
+        self.context.roster_file.save(Roster(members), {member.user_id for member in members})
         self.do(lambda flow: flow.reload_roster())
         return self.state
 

@@ -23,8 +23,8 @@ class CoordinatorEnv:
         self.media = ()
         stage.log_in()
         self.page = stage.show(CeremonyPage(stage.context, lambda: self.media))
-        self.said: list[str] = []
-        self.page.said.connect(self.said.append)
+        self.status_messages: list[str] = []
+        self.page.status_changed.connect(self.status_messages.append)
 
     def begin(self, operation=None):
         return self.stage.request(operation)
@@ -65,9 +65,9 @@ class CoordinatorEnv:
         )
         self.stage.settle()
 
-    def look(self) -> None:
-        self.page.watch.look()
-        self.page.late.look()
+    def scan(self) -> None:
+        self.page.watch.scan()
+        self.page.late.scan()
         self.settle()
 
     @property
@@ -79,7 +79,7 @@ class CoordinatorEnv:
 
     @property
     def ending(self):
-        return self.page.board.deed.stage
+        return self.page.page_state.execution.stage
 
 
 class OperationPageDriver:

@@ -13,10 +13,10 @@ def test_tab_reaches_each_approvers_status_before_the_footer(coordinator_ui):
     env.add(("a.json", coordinator_ui.signed_by(env.begin(), "user2")))
     widget = env.page.view.headline
     heard = []
-    while widget is not env.page.view.act:
+    while widget is not env.page.view.main_button:
         heard.append(spoken_name(widget))
         widget = widget.nextInFocusChain()
-    assert any(words.startswith("user2. Approved") for words in heard)
+    assert any(message.startswith("user2. Approved") for message in heard)
 
 
 def test_login_moves_the_focus_to_the_heading_of_the_form(logged_in_ui):
@@ -50,7 +50,7 @@ def test_rejection_gets_a_message_only_if_its_page_is_hidden(coordinator_ui, is_
     env = CoordinatorEnv(coordinator_ui)
     ceremony = env.begin()
     messages = []
-    env.page.said.connect(messages.append)
+    env.page.status_changed.connect(messages.append)
     env.page.setVisible(is_visible)
     env.add(token_rejection(ceremony.token))
     assert any("Rejected by user1" in message for message in messages) is not is_visible

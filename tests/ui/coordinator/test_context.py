@@ -32,7 +32,7 @@ def test_state_is_emitted_before_result_or_error_of_each_step(coordinator_ui):
     assert events[2:] == [SignedOut, HsmSessionLostError]
     coordinator_ui.journal.fails_at = ("session_asked",)
     with coordinator_ui.bot.waitSignal(
-        coordinator_ui.context.trouble
+        coordinator_ui.context.error_occurred
     ) as blocker:  # no error callback was given
         coordinator_ui.context.do(lambda flow: flow.session.open_session())
     assert isinstance(blocker.args[0], JournalError)
@@ -58,9 +58,9 @@ class WatchRecorder:
         self.fresh: list[str] = []
         self.watch.fresh.connect(lambda files: self.fresh.extend(name for name, _ in files))
 
-    def look(self, times: int = 1) -> None:
+    def scan(self, times: int = 1) -> None:
         for _ in range(times):
-            self.watch.look()
+            self.watch.scan()
             self.stage.settle()
 
 
@@ -78,20 +78,20 @@ def test_drive_watch_reports_each_file_once_unless_it_is_excluded(recorder, coor
     coordinator_ui.settle()
     watch.leave_out(coordinator_ui.write_file(b"[]", "after.json"), b"[]")
     coordinator_ui.write_file(b"{}", "a.json")
-    recorder.look(3)
+    recorder.scan(3)
     assert recorder.fresh == ["a.json"]
     watch.choose(coordinator_ui.drive)  # already watched
-    recorder.look(2)
+    recorder.scan(2)
     assert recorder.fresh == ["a.json"]
 
 
 def test_pending_scan_is_discarded_if_folder_is_no_longer_watched(recorder, coordinator_ui):
     recorder.watch.choose(coordinator_ui.drive)
     recorder.watch.follow(["0123abcd"], ())
-    recorder.look(1)
+    recorder.scan(1)
     coordinator_ui.write_file(b"{}", "a.json")
-    recorder.look(1)
-    recorder.watch.look()
+    recorder.scan(1)
+    recorder.watch.scan()
     recorder.watch.choose(None)
     coordinator_ui.settle()
     assert recorder.fresh == []
@@ -108,7 +108,7 @@ def test_folder_watch_polls_while_it_is_enabled(coordinator_ui):
     watch = FolderWatch(coordinator_ui.context.worker, media, coordinator_ui.context)
     watch.turn(on=True)
     watch.turn(on=True)
-    watch.look()  # only one scan runs at a time
+    watch.scan()  # only one scan runs at a time
     coordinator_ui.settle()
     assert listings == [watch.media] == [(coordinator_ui.drive,)]
     assert watch._timer.isActive()

@@ -17,7 +17,7 @@ from approver_gui.text import say
 from approver_gui.ui.coordinator.ceremony.late_banner import LateRejectionBanner
 from approver_gui.ui.coordinator.ceremony.texts import time_of_day
 from approver_gui.ui.coordinator.cluster.cluster_details import DeleteTokensDialog
-from approver_gui.ui.coordinator.context import LOOK_MS
+from approver_gui.ui.coordinator.context import POLL_MS
 from approver_gui.ui.coordinator.controller import (
     CEREMONY,
     EVIDENCE,
@@ -27,15 +27,15 @@ from approver_gui.ui.coordinator.controller import (
 from approver_gui.ui.coordinator.window import CoordinatorWindow, EndSessionDialog
 from approver_gui.ui.help.window import AboutDialog, HelpWindow
 from approver_gui.ui.shell.settings_dialog import SettingsDialog
-from tests.ui.base_driver import acts_of
+from tests.ui.base_driver import actions_of
 from tests.ui.coordinator.stage import CoordinatorStage, ShownWindows
 from tests.ui.findings import visible_text
 
 pytestmark = pytest.mark.long
 
 
-def act(stage: CoordinatorStage, label: str) -> QAction:
-    actions = acts_of(stage.window)
+def menu_action(stage: CoordinatorStage, label: str) -> QAction:
+    actions = actions_of(stage.window)
     return next(action for action in actions if action.text().replace("&", "") == label)
 
 
@@ -52,10 +52,10 @@ def test_only_main_window_is_ever_shown_as_top_level(coordinator_ui):
     try:
         coordinator_ui.open_window()
         for page in range(coordinator_ui.window.tabs.count()):
-            coordinator_ui.turn_to(page)
+            coordinator_ui.select_page(page)
         coordinator_ui.log_in()
         for page in range(coordinator_ui.window.tabs.count()):
-            coordinator_ui.turn_to(page)
+            coordinator_ui.select_page(page)
         coordinator_ui.request()
     finally:
         app.removeEventFilter(shown)
@@ -64,17 +64,17 @@ def test_only_main_window_is_ever_shown_as_top_level(coordinator_ui):
 
 def test_preloading_keeps_the_notice_of_an_unfinished_change_until_people_are_shown(opened):
     controller = opened.controller
-    controller.unfinished.tell("Unfinished change")
+    controller.unfinished.show_or_hide("Unfinished change")
     opened.bot.waitUntil(lambda: controller.preloader.is_finished)
     assert controller.unfinished.isVisible()
-    opened.turn_to(TEAM)
+    opened.select_page(TEAM)
     assert not controller.unfinished.isVisible()
 
 
 def test_preloading_starts_the_watch_for_late_rejections(opened):
     opened.bot.waitUntil(lambda: opened.controller.preloader.is_finished)
     (banner,) = opened.window.findChildren(LateRejectionBanner)
-    assert LOOK_MS in [it.interval() for it in banner.findChildren(QTimer) if it.isActive()]
+    assert POLL_MS in [it.interval() for it in banner.findChildren(QTimer) if it.isActive()]
 
 
 def test_tab_reaches_a_form_that_was_added_later_before_the_reason(opened):
@@ -90,24 +90,24 @@ def test_evidence_page_stays_hidden_until_its_tab_is_selected(opened):
     evidence = opened.controller.evidence
     opened.window.show()
     assert not evidence.isVisible()
-    opened.turn_to(EVIDENCE)
+    opened.select_page(EVIDENCE)
     assert evidence.isVisible()
     for count, label in ((2, "Evidence (2 unresolved)"), (0, "Evidence")):
         evidence.questions_found.emit(count)
         assert opened.window.tabs.tabText(EVIDENCE) == label
-    opened.controller.team.said.emit("Written to /media/\u202e<b>x</b>")
+    opened.controller.team.status_changed.emit("Written to /media/\u202e<b>x</b>")
     assert opened.window.statusBar().currentMessage() == "Written to /media/\\u{202e}<b>x</b>"
 
 
 def test_login_opens_the_operation_page_and_updates_the_status_pills(opened):
     window, controller = opened.window, opened.controller
     assert controller.welcome.isVisible()
-    assert not act(opened, "New operation...").isEnabled()
+    assert not menu_action(opened, "New operation...").isEnabled()
     assert window.cluster.accessibleName() == "no session"
     assert window.who.accessibleName() == "not logged in"
     opened.log_in()
     assert controller.operation.isVisible()
-    assert act(opened, "New operation...").isEnabled()
+    assert menu_action(opened, "New operation...").isEnabled()
     assert window.cluster.text().strip() == "embedded cluster (for rehearsals, not an HSM)"
     assert window.who.accessibleName() == "user1 \u00b7 crypto-user"
 
@@ -127,14 +127,14 @@ def test_clicking_a_status_pill_opens_the_related_page_or_dialog(opened):
     assert "There are no valid tokens, so nothing will be lost." in visible_text(dialog)
     opened.press(dialog.primary)
     assert isinstance(opened.context.state, SignedOut)
-    assert opened.acts()[-1] == "logged_out"
+    assert opened.event_names()[-1] == "logged_out"
     assert not opened.controller.lost.isVisible()  # the user ended the session
 
 
 def test_page_signals_navigate_to_other_pages(logged_in_ui):
     controller, tabs = logged_in_ui.controller, logged_in_ui.window.tabs
     ceremony = logged_in_ui.request()
-    logged_in_ui.turn_to(TEAM)
+    logged_in_ui.select_page(TEAM)
     controller.operation.begun.emit(ceremony.id)
     assert tabs.currentIndex() == CEREMONY
     assert controller.ceremony.isVisible()
@@ -151,7 +151,7 @@ def test_page_signals_navigate_to_other_pages(logged_in_ui):
 
 
 def test_menu_items_open_their_dialogs_and_have_unique_shortcuts(opened):
-    act(opened, "Settings...").trigger()
+    menu_action(opened, "Settings...").trigger()
     settings = opened.dialog(SettingsDialog)
     assert not settings.idle.isVisible()  # only this window's settings are shown
     settings.close()
@@ -162,10 +162,10 @@ def test_menu_items_open_their_dialogs_and_have_unique_shortcuts(opened):
         ("Checks explained", HelpWindow),
         ("About", AboutDialog),
     ):
-        act(opened, label).trigger()
+        menu_action(opened, label).trigger()
         opened.dialog(kind).close()
         opened.settle()
-    act(opened, "Guide").trigger()
+    menu_action(opened, "Guide").trigger()
     window = opened.dialog(HelpWindow)
     assert window.section.location.guide == "coordinator"
     window.close()
@@ -174,10 +174,10 @@ def test_menu_items_open_their_dialogs_and_have_unique_shortcuts(opened):
         key = getattr(Qt.Key, f"Key_{page + 1}")
         QTest.keyClick(opened.window, key, Qt.KeyboardModifier.ControlModifier)
         assert opened.window.pages.currentIndex() == opened.window.tabs.currentIndex() == page
-    used = [action.shortcut().toString() for action in acts_of(opened.window)]
+    used = [action.shortcut().toString() for action in actions_of(opened.window)]
     used = [key for key in used if key]
     assert len(used) == len(set(used)) >= 9
-    act(opened, "Quit").trigger()
+    menu_action(opened, "Quit").trigger()
     assert not opened.window.isVisible()
 
 
@@ -193,18 +193,18 @@ def test_menu_mnemonics_are_unique_in_german(opened):
 
 
 def test_transcript_can_be_saved_after_disconnecting(opened):
-    assert not act(opened, "Save the transcript...").isEnabled()
+    assert not menu_action(opened, "Save the transcript...").isEnabled()
     opened.connect()
     QTest.keyClick(opened.window, Qt.Key.Key_F5)
     opened.settle()
     assert opened.harness.asked_for(ListUsers) == 2
-    act(opened, "Disconnect...").trigger()
+    menu_action(opened, "Disconnect...").trigger()
     opened.settle()
     assert isinstance(opened.context.state, SignedOut)
     path = opened.drive / "transcript.txt"
     for chosen in ((), (path,)):
         opened.choose(*chosen)
-        act(opened, "Save the transcript...").trigger()
+        menu_action(opened, "Save the transcript...").trigger()
         opened.settle()
     assert path.read_text().endswith("\nuser list\n")
     assert str(path) in opened.window.statusBar().currentMessage()
@@ -213,13 +213,13 @@ def test_transcript_can_be_saved_after_disconnecting(opened):
 def test_lost_session_notice_is_shown_on_every_page_until_handled(logged_in_ui):
     controller = logged_in_ui.controller
     logged_in_ui.request()
-    logged_in_ui.turn_to(TEAM)
+    logged_in_ui.select_page(TEAM)
     lose(logged_in_ui)
     assert controller.lost.isVisible()
     assert "The session has ended" in visible_text(controller.lost)
     assert "Tokens that are no longer valid: 1." in visible_text(controller.lost)
     assert logged_in_ui.window.cluster.accessibleName() == "no session"
-    logged_in_ui.turn_to(CEREMONY)
+    logged_in_ui.select_page(CEREMONY)
     assert controller.ceremony.isVisible()  # the ended ceremony stays visible
     logged_in_ui.harness.faults.clear()
     logged_in_ui.press(controller.lost.again)
@@ -230,7 +230,7 @@ def test_lost_session_notice_is_shown_on_every_page_until_handled(logged_in_ui):
     assert "Tokens that are no longer valid" not in visible_text(controller.lost)
     logged_in_ui.lose_at(ListUsers)
     logged_in_ui.press(controller.lost.again)  # The connection fails again.
-    assert controller.connecting.trouble.isVisible()
+    assert controller.connecting.message_bar.isVisible()
     assert not controller.lost.isVisible()
     assert controller.connecting.isVisible()
     logged_in_ui.harness.faults.clear()
@@ -258,7 +258,7 @@ def test_unhandled_errors_are_shown_and_window_keeps_running(opened):
 
 def test_unreadable_settings_are_reported_once(coordinator_ui):
     window, error = CoordinatorWindow(), say("It is not a JSON object.")
-    CoordinatorController(window, coordinator_ui.context, trouble=error)
+    CoordinatorController(window, coordinator_ui.context, problem=error)
     box = coordinator_ui.dialog(QMessageBox)
     assert "It is not a JSON object." in box.informativeText()
     box.close()
@@ -311,7 +311,7 @@ def test_waiting_notice_is_not_shown_if_the_cluster_responds_quickly(logged_in_u
     logged_in_ui.window.close()
     assert not logged_in_ui.window.isVisible()
     assert logged_in_ui.sessions[0].is_closed
-    assert logged_in_ui.acts()[-1] == "session_closed"
+    assert logged_in_ui.event_names()[-1] == "session_closed"
 
 
 def test_waiting_notice_works_inside_dialog_and_closes_with_it(opened):
@@ -335,7 +335,7 @@ def test_waiting_notice_works_inside_dialog_and_closes_with_it(opened):
     assert waiting.notice.window() is dialog
     waiting.notice.ask.click()
     opened.press(waiting.notice.really)
-    assert dialog.trouble.isVisible()
+    assert dialog.message_bar.isVisible()
     dialog.close()
 
 
@@ -350,7 +350,7 @@ def test_closing_with_live_token_asks_for_confirmation(logged_in_ui):
     logged_in_ui.window.close()
     logged_in_ui.dialog(EndSessionDialog).primary.click()
     logged_in_ui.bot.waitUntil(lambda: not logged_in_ui.window.isVisible())
-    assert logged_in_ui.acts()[-2:] == ["session_closed", "token_void"]
+    assert logged_in_ui.event_names()[-2:] == ["session_closed", "token_void"]
 
 
 def test_closing_during_request_warns_and_does_not_wait(logged_in_ui):
@@ -363,7 +363,7 @@ def test_closing_during_request_warns_and_does_not_wait(logged_in_ui):
     dialog.primary.click()
     logged_in_ui.bot.waitUntil(lambda: not logged_in_ui.window.isVisible())
     assert logged_in_ui.sessions[0].is_closed
-    assert logged_in_ui.acts()[-1] == "session_lost"
+    assert logged_in_ui.event_names()[-1] == "session_lost"
 
 
 def test_window_closes_immediately_while_connecting(opened):
@@ -373,4 +373,4 @@ def test_window_closes_immediately_while_connecting(opened):
     opened.window.close()
     assert not opened.window.isVisible()
     assert opened.sessions[0].is_closed
-    assert opened.acts()[-1] == "session_lost"
+    assert opened.event_names()[-1] == "session_lost"

@@ -44,14 +44,14 @@ def test_chosen_cluster_name_and_colour_appear_on_pages_and_dialogs(stage):
     dialog.purpose.setCurrentIndex(list(ClusterPurpose).index(ClusterPurpose.TEST))
     dialog.colour.setCurrentIndex(list(Colour).index(Colour.VIOLET))
     stage.press(dialog.primary)
-    assert stage.window.badge.words == "Payments (cluster-abc) \u00b7 test"
+    assert stage.window.badge.text == "Payments (cluster-abc) \u00b7 test"
     assert stage.window.badge.colour() == shade(Colour.VIOLET)()
-    assert stage.window.cluster.accessibleName() == stage.window.badge.words
+    assert stage.window.cluster.accessibleName() == stage.window.badge.text
 
     stage.controller.log_out()
     (ending,) = stage.window.findChildren(EndSessionDialog)
     (line,) = ending.findChildren(ClusterBadgeLabel)
-    assert line.words.text() == stage.window.badge.words
+    assert line.message_label.text() == stage.window.badge.text
     stage.press(ending.primary)
     assert stage.window.badge is None
 
@@ -63,7 +63,7 @@ def test_different_cluster_is_accepted_only_after_confirmation(stage):
     page = stage.controller.connecting
     page.connect_to(WAY)
     stage.settle()
-    assert "Connected to a different cluster" in page.trouble.accessibleName()
+    assert "Connected to a different cluster" in page.message_bar.accessibleName()
     assert page.meant.isVisible()
     stage.press(page.meant)
     assert not page.meant.isVisible()
@@ -131,7 +131,7 @@ def test_changed_public_key_is_trusted_only_after_confirmation(stage):
     page.sign.take(stage.write_file(b"data", "a.json"))
     stage.settle()
     stage.press(page.ask)
-    assert "The public key has changed" in page.trouble.accessibleName()
+    assert "The public key has changed" in page.message_bar.accessibleName()
     stage.press(page.anew)
     stage.press(page.ask)
     assert stage.state.ceremonies[-1].is_live

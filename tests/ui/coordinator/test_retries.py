@@ -33,14 +33,14 @@ def test_superseded_token_is_not_listed_even_after_the_result_is_removed(coordin
     first = env.begin()
     expire(coordinator_ui)
     second = env.ready()
-    env.press(env.page.view.act)
+    env.press(env.page.view.main_button)
     env.page.show_ceremony(first.id)
-    assert env.page.board.chosen == second.id
+    assert env.page.page_state.chosen == second.id
     assert env.page.ceremony_list.list.count() == 1
     assert not env.page.outcome.again.isVisible()
     env.do(lambda flow: flow.forget(second.id))
-    assert env.page.board.rows() == {}
-    assert env.page.board.chosen == ""
+    assert env.page.page_state.rows() == {}
+    assert env.page.page_state.chosen == ""
 
 
 def test_rejection_of_a_superseded_token_stays_in_the_row(coordinator_ui):
@@ -58,8 +58,8 @@ def test_token_that_may_have_been_used_keeps_its_row(coordinator_ui, stage):
     later = coordinator_ui.request()
     earlier = replace(later, id="earlier", stage=stage)
     state = replace(coordinator_ui.state, ceremonies=(earlier, later))
-    board = CeremonyPageState().after(state, coordinator_ui.clock())
-    assert [*board.rows()] == [later.id, earlier.id]
+    page_state = CeremonyPageState().after(state, coordinator_ui.clock())
+    assert [*page_state.rows()] == [later.id, earlier.id]
 
 
 @pytest.mark.parametrize("verdict", [None, Verdict.STOP])
@@ -68,9 +68,13 @@ def test_expired_token_represents_its_request_unless_that_is_rejected(coordinato
     token = coordinator_ui.request()
     expire(coordinator_ui)
     request = RequestRow("request", TEXT, TEXT, verdict, token.operation_id)
-    board = CeremonyPageState(requests=(request,))
-    board = board.after(coordinator_ui.state, coordinator_ui.clock())
-    assert [*board.rows()] == [board.selected_row()] == [request.id if verdict else token.id]
+    page_state = CeremonyPageState(requests=(request,))
+    page_state = page_state.after(coordinator_ui.state, coordinator_ui.clock())
+    assert (
+        [*page_state.rows()]
+        == [page_state.selected_row()]
+        == [request.id if verdict else token.id]
+    )
 
 
 def test_batch_that_is_started_again_has_one_row(coordinator_ui):
@@ -78,7 +82,7 @@ def test_batch_that_is_started_again_has_one_row(coordinator_ui):
     env.begin_all()
     expire(coordinator_ui)
     env.begin_all()
-    assert [*env.page.board.rows()] == [env.page.board.batches[-1].id]
+    assert [*env.page.page_state.rows()] == [env.page.page_state.batches[-1].id]
 
 
 def test_batch_does_not_retry_a_file_that_was_requested_separately(coordinator_ui):
@@ -86,7 +90,7 @@ def test_batch_does_not_retry_a_file_that_was_requested_separately(coordinator_u
     tokens = env.begin_all()
     expire(coordinator_ui)
     env.begin(replace(tokens[0].operation))
-    env.page.show_ceremony(env.page.board.batches[0].id)
+    env.page.show_ceremony(env.page.page_state.batches[0].id)
     env.press(env.bar.again)
     assert env.statuses[0] == "requested again separately"
     assert len(coordinator_ui.state.live()) == len(tokens)
@@ -94,15 +98,15 @@ def test_batch_does_not_retry_a_file_that_was_requested_separately(coordinator_u
 
 def test_evidence_keeps_every_token_and_opens_on_the_newest(logged_in_ui):
     first = logged_in_ui.request()
-    logged_in_ui.turn_to(EVIDENCE)
-    logged_in_ui.turn_to(CEREMONY)
+    logged_in_ui.select_page(EVIDENCE)
+    logged_in_ui.select_page(CEREMONY)
     expire(logged_in_ui)
     second = logged_in_ui.request()
-    logged_in_ui.turn_to(EVIDENCE)
+    logged_in_ui.select_page(EVIDENCE)
     history = logged_in_ui.controller.evidence.done
     assert [row.id for row in history.rows.rows] == [second.id, first.id]
     assert history.table.current().id == second.id
-    logged_in_ui.turn_to(CEREMONY)
+    logged_in_ui.select_page(CEREMONY)
     expire(logged_in_ui)
     logged_in_ui.request()
     logged_in_ui.controller.show_report(first.id)
@@ -120,7 +124,7 @@ def test_lost_session_has_one_message_and_one_button_until_the_login(logged_in_u
     if step == "refresh":
         controller.team.ask_again()
     elif step == "execute":
-        controller.ceremony.view.act.click()
+        controller.ceremony.view.main_button.click()
     else:
         logged_in_ui.do(lambda flow: flow.session.read_cluster_state())
     logged_in_ui.settle()
@@ -128,7 +132,7 @@ def test_lost_session_has_one_message_and_one_button_until_the_login(logged_in_u
         logged_in_ui.press(dialog.primary)
     assert not logged_in_ui.dialogs(QMessageBox)
     for tab in (TEAM, CEREMONY):
-        logged_in_ui.turn_to(tab)
+        logged_in_ui.select_page(tab)
         assert visible_text(logged_in_ui.window).count("The session has ended") == 1
         buttons = [it for it in logged_in_ui.window.findChildren(QPushButton) if it.isVisible()]
         logins = [it for it in buttons if it.text().startswith(("Log in", "Connect"))]
@@ -138,7 +142,7 @@ def test_lost_session_has_one_message_and_one_button_until_the_login(logged_in_u
     assert isinstance(logged_in_ui.context.state, Connected)
     logged_in_ui.log_in()
     for tab in (TEAM, CEREMONY):
-        logged_in_ui.turn_to(tab)
+        logged_in_ui.select_page(tab)
         assert "has ended" not in visible_text(logged_in_ui.window)
 
 

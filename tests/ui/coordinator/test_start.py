@@ -89,7 +89,7 @@ def test_welcome_page_leads_to_setup_and_to_connecting(opened):
     assert welcome.practise.isVisible()
     opened.press(welcome.set_up)
     assert opened.window.tabs.currentIndex() == SETUP
-    opened.turn_to(0)
+    opened.select_page(0)
     opened.press(welcome.connect_button)
     assert opened.controller.connecting.isVisible()
 

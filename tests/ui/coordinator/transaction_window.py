@@ -75,6 +75,6 @@ class TransactionWindow:
     @property
     def approver_statuses(self):
         return {
-            card.name.text(): card.status.words.text()
+            card.name.text(): card.status.message_label.text()
             for card in self.view.approver_statuses.cards
         }

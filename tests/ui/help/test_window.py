@@ -247,7 +247,7 @@ def test_every_topic_names_a_widget_class_and_a_section(language):
 def test_f1_opens_the_section_for_the_current_page_in_one_window(approver):
     approver.open()
     for page, topic in ((0, "openssl#sign-a-token"), (2, "journal#search-the-journal")):
-        approver.turn_to(page)
+        approver.select_page(page)
         QTest.keySequence(_activated(approver.window), "F1")
         [window] = approver.dialogs(HelpWindow)
         assert _shows(window, topic)

@@ -121,11 +121,11 @@ def test_unreadable_journal_is_not_shown_as_verified(page, book, qtbot):
     book.path.unlink()
     book.path.mkdir()
     read(page, qtbot)
-    assert "The journal cannot be read" in visible_text(page.trouble)
+    assert "The journal cannot be read" in visible_text(page.message_bar)
     assert not page.chain.isVisible()
     book.path.rmdir()
     read(page, qtbot)
-    assert not page.trouble.isVisible()
+    assert not page.message_bar.isVisible()
     assert page.chain.isVisible()
 
 
@@ -260,7 +260,7 @@ def test_journal_export_never_overwrites_a_file(page, book, stage, qtbot):
     assert not page.worker.is_busy
     target = stage.drive / "copy.jsonl"
     stage.choose(target)
-    with qtbot.waitSignal(page.said) as blocker:
+    with qtbot.waitSignal(page.status_changed) as blocker:
         page.export_button.click()
     assert target.read_bytes() == book.path.read_bytes()
     assert blocker.args == [f"Saved to {target}"]
@@ -268,7 +268,7 @@ def test_journal_export_never_overwrites_a_file(page, book, stage, qtbot):
     stage.choose(target)
     page.export_button.click()
     qtbot.waitUntil(lambda: not page.worker.is_busy)
-    assert "will not be overwritten" in visible_text(page.trouble)
+    assert "will not be overwritten" in visible_text(page.message_bar)
     assert target.read_bytes() == b"mine"
     assert page.chain.isVisible()
 
@@ -295,16 +295,16 @@ def test_saved_seal_verifies_the_journal_up_to_the_sealed_entry(page, book, qtbo
 
 
 @pytest.mark.parametrize(
-    ("typed", "said", "panel"),
+    ("typed", "message", "panel"),
     [
         ("ab" * 8, "No entry has this seal", "stop"),  # the journal was rewritten
         ("zebra", "Invalid seal", "good"),
     ],
 )
-def test_unknown_and_invalid_seals_are_reported(page, qtbot, typed, said, panel):
+def test_unknown_and_invalid_seals_are_reported(page, qtbot, typed, message, panel):
     asked = _compare(page, typed)
-    qtbot.waitUntil(asked.trouble.isVisible)
-    assert said in visible_text(asked)
+    qtbot.waitUntil(asked.message_bar.isVisible)
+    assert message in visible_text(asked)
     assert page.chain.property("panel") == panel
     assert page.aside.isVisible() == (panel == "stop")
     asked.close()
@@ -325,12 +325,12 @@ def test_broken_chain_names_the_line_and_offers_to_archive_journal(page, book, q
     assert "Keep it as evidence" in visible_text(asked)
     hidden = book.path.rename(book.path.with_suffix(".hidden"))
     asked.primary.click()
-    qtbot.waitUntil(asked.trouble.isVisible)  # the action can then be retried
+    qtbot.waitUntil(asked.message_bar.isVisible)  # the action can then be retried
     hidden.rename(book.path)
     asked.primary.click()
     qtbot.waitUntil(lambda: "Journal verified: 1 entry." in page.chain.accessibleName())
-    (kept,) = [path for path in book.path.parent.iterdir() if "set-aside" in path.name]
-    assert not examine(kept).holds
+    (moved,) = [path for path in book.path.parent.iterdir() if "set-aside" in path.name]
+    assert not examine(moved).holds
 
 
 def test_archived_approval_is_pending_until_the_archive_is_lost(book, page, qtbot):

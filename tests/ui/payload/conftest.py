@@ -8,13 +8,13 @@ import pytest
 from approver_gui.signing.checks import Verdict
 from approver_gui.ui.payload.content_view import ContentView
 from tests.flows.approving.operation import Request, open_next
-from tests.flows.harness import ACKNOWLEDGED, Harness
+from tests.flows.harness import ACKNOWLEDGED, ApproverHarness
 from tests.payloads.real_life import due_on
 
 
 @pytest.fixture
-def approver_harness(tmp_path) -> Harness:
-    return Harness(tmp_path)
+def approver_harness(tmp_path) -> ApproverHarness:
+    return ApproverHarness(tmp_path)
 
 
 @pytest.fixture

@@ -187,7 +187,7 @@ def test_accepting_the_tampered_sample_is_a_mistake_that_can_be_repeated(alone):
 
 @pytest.mark.long
 def test_wrong_answer_about_matching_words_is_corrected(alone):
-    assert " \u00b7 ".join(alone.shown_words()) in alone.banner.words.text()
+    assert " \u00b7 ".join(alone.shown_words()) in alone.banner.message_label.text()
     assert "simulates the coordinator" in alone.banner.note.text()
     alone.click(alone.banner.other)
     assert alone.banner.text.text().startswith("Look again")
@@ -222,7 +222,7 @@ def test_windows_side_by_side_show_different_words_only_for_the_replaced_request
         assert approver.isVisible()
         assert not coordinator.frameGeometry().intersects(approver.frameGeometry())
         player.wait(lambda: coordinator_words() == [player.shown_words()])
-        assert player.banner.words.isHidden()
+        assert player.banner.message_label.isHidden()
         player.skip_to(REPLACED)
         player.wait(lambda: coordinator_words() == [player.guide.progress.words])
         assert player.shown_words() != player.guide.progress.words
@@ -301,7 +301,7 @@ def test_practice_with_both_roles_ends_with_a_receipt_and_refuses_other_clusters
     both.wait(lambda: both.page.match)
     ceremony = both.practice.session.ceremony
     assert ceremony.operation_id in both.page.queue.operation_id.text()
-    times = both.guide.controller.ceremony.board.event_log(ceremony.id).approved_at
+    times = both.guide.controller.ceremony.page_state.event_log(ceremony.id).approved_at
     assert ceremony.requested_at <= times["robin"] < times["alex"]
     both.take_step(LessonAction.NEXT, both.page.receipt.next)
     both.reach(PracticeStage.COPY)
@@ -343,11 +343,11 @@ def test_practice_adds_no_key_by_any_route(alone, tmp_path):
         with pytest.raises(RefusedError, match="Cannot add keys in practice"):
             add()
     keys = controller.at_keys()
-    assert "deleted on exit" in keys.notice.words.text()
+    assert "deleted on exit" in keys.notice.message_label.text()
     assert not any(b.isEnabled() for b in (keys.new, keys.load, keys.restore, keys.card))
     for action in (keys.make_key, keys.import_key, keys.restore_key, keys.use_card):
         action()
-        assert keys.trouble.isVisible()
+        assert keys.message_bar.isVisible()
         assert QApplication.activeModalWidget() is None
     assert [key.name for key in manager.inventory().key_infos] == ["alex"]
 
@@ -366,7 +366,7 @@ def test_practice_refuses_real_files_even_in_its_own_folder(request, mode):
         with pytest.raises(RefusedError, match="not part of the practice"):
             flow.open(path)
     player.page.open_files([registration])
-    player.wait(player.page.trouble.isVisible)
+    player.wait(player.page.message_bar.isVisible)
     assert not isinstance(player.page.state, TokenOpened)
 
 
@@ -401,7 +401,7 @@ def test_transaction_is_signed_by_the_wallet_key_and_its_receipt_matches(both):
     both.reach(PracticeStage.FINISHED)
     both.wait(lambda: both.page.match)
     assert both.page.match.verdict is Verdict.GOOD
-    assert both.guide.controller.ceremony.board.batch.transaction
+    assert both.guide.controller.ceremony.page_state.batch.transaction
     ceremony = both.practice.session.ceremony
     assert ceremony.operation.key.label == "practice-wallet"
     signed = finished_transaction(ceremony.operation, [ceremony])

@@ -46,7 +46,7 @@ def now() -> datetime:
     return datetime.now(UTC)
 
 
-PROPS = RehearsalFiles(
+FILES = RehearsalFiles(
     lambda folder: KeyStore(folder, raise_no_keyring, now, FAST_ARGON2), now, cost=FAST_ARGON2
 )
 
@@ -129,7 +129,7 @@ def test_approver_driver_raises_an_error_for_an_invalid_token(driver, tmp_path):
     edited_file, other = tmp_path / "edited.json", tmp_path / "no.json"
     edited_file.write_bytes(edited)
     other.write_bytes(b"nothing")
-    with closing(ApproverDriver(driver, "user2", tmp_path / "home", PROPS, secret)) as approver:
+    with closing(ApproverDriver(driver, "user2", tmp_path / "home", FILES, secret)) as approver:
         assert len(approver.make_key()) == 16
         for path, message in ((edited_file, "T4"), (other, "could not be opened")):
             with pytest.raises(StepFailedError, match=message):
@@ -188,9 +188,9 @@ def test_failed_step_is_reported_and_ends_rehearsal(qapp, tmp_path):
         ]
         assert list(played(whole, reported.append)) == reported[-2:] == steps
     (tmp_path / "registrations").mkdir()  # the first step creates this folder
-    (only,) = play(tmp_path, None, PROPS, reported.append)
+    (only,) = play(tmp_path, None, FILES, reported.append)
     assert (only.title, only.holds) == ("create an uninitialised embedded cluster", False)
-    assert "File exists" in only.words
+    assert "File exists" in only.message
 
 
 def test_exception_in_slot_is_recorded_and_printed(monkeypatch):
@@ -206,7 +206,7 @@ def test_exception_in_slot_is_recorded_and_printed(monkeypatch):
 
 def test_signal_inside_a_slot_ends_the_wait_without_an_unexpected_exception(qapp):
     stops = SignalHandler()
-    driver = WindowDriver(qapp, go_on=stops.go_on)
+    driver = WindowDriver(qapp, raise_if_stopped=stops.raise_if_stopped)
     QTimer.singleShot(0, lambda: signal.raise_signal(signal.SIGINT))
-    with stops.heard(), stops.whole(), pytest.raises(StoppedError):
+    with stops.installed(), stops.uninterrupted(), pytest.raises(StoppedError):
         driver.wait(lambda: False, "nothing")

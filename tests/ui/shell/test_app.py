@@ -35,12 +35,12 @@ def test_windows_can_open_on_left_and_right_half_of_screen(qapp):
 
 
 def test_uncaught_exception_is_shown_and_application_continues(approver, capsys):
-    kept = sys.excepthook
+    previous_hook = sys.excepthook
     catch_bugs(approver.window)
     try:
         sys.excepthook(ValueError, ValueError("late"), None)
     finally:
-        sys.excepthook = kept
+        sys.excepthook = previous_hook
     (box,) = [
         child for child in approver.window.children() if "MessageBox" in type(child).__name__
     ]
@@ -52,9 +52,9 @@ def test_uncaught_exception_is_shown_and_application_continues(approver, capsys)
 
 @pytest.mark.long
 @pytest.mark.parametrize(
-    ("how", "code", "said"), [("open", 0, ""), ("fail", 1, "the window cannot be made")]
+    ("how", "code", "message"), [("open", 0, ""), ("fail", 1, "the window cannot be made")]
 )
-def test_process_opens_file_and_exits_with_its_window(tmp_path, how, code, said):
+def test_process_opens_file_and_exits_with_its_window(tmp_path, how, code, message):
     request = tmp_path / "request.json"
     request.write_bytes(a_file())
     command = [sys.executable, "-m", "tests.ui.window_child", tmp_path / "home", how, request]
@@ -62,5 +62,5 @@ def test_process_opens_file_and_exits_with_its_window(tmp_path, how, code, said)
         command, cwd=ROOT, capture_output=True, text=True, check=False, timeout=60
     )
     assert done.returncode == code, done.stderr
-    assert said in done.stderr
+    assert message in done.stderr
     assert ("Traceback" in done.stderr) == (how == "fail")

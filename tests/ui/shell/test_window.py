@@ -19,7 +19,7 @@ def test_tabs_emit_a_page_request_on_user_input_but_not_when_switched_by_code(sh
     tabs, asked = Tabs("Pages", ("One", "Two", "Three")), list[int]()
     tabs.asked.connect(asked.append)
     show(tabs).resize(tabs.sizeHint())
-    tabs.turn_to(1)
+    tabs.select(1)
     assert (tabs.currentIndex(), asked) == (1, [])
     QTest.keyClick(tabs, Qt.Key.Key_Right)
     assert asked == [2]
@@ -81,6 +81,6 @@ def test_status_line_omits_a_message_only_while_the_page_shows_it(approver):
     controller.say("An earlier message")
     controller.say("No open operations")
     assert status.currentMessage() == ""
-    controller.turn_to(1)
+    controller.select_page(1)
     controller.say("No open operations")
     assert status.currentMessage() == "No open operations"

@@ -35,8 +35,8 @@ from approver_gui.flows.approving.record import records_of
 from approver_gui.flows.approving.related_files import AttachedSheet, RelatedFiles, preview_for
 from approver_gui.flows.exchange.listing import list_folder
 from approver_gui.flows.exchange.operation_names import drive_folder, folder_id, labelled_id
-from approver_gui.flows.files import ROOTS, drive_of, mount_table
 from approver_gui.flows.folder_timeout import time_limited, time_limited_steps
+from approver_gui.flows.user_files import ROOTS, drive_of, mount_table
 from approver_gui.journal import Fact, Journal, JournalEvent
 from approver_gui.parsing.checksum_lists import MAX_LIST_BYTES, ListedChecksum, parse_checksums
 from approver_gui.parsing.text import ParseError, decode_leniently, decode_text
@@ -366,7 +366,9 @@ def _record(
 ) -> None:
     """Record a result, unless the same one already applies."""
     sheet = attached.file.sheet
-    act = JournalEvent.CHECKSUM_MATCHED if result.is_match else JournalEvent.CHECKSUM_MISMATCHED
+    event = (
+        JournalEvent.CHECKSUM_MATCHED if result.is_match else JournalEvent.CHECKSUM_MISMATCHED
+    )
     facts = {**content_facts(sheet), "payload_name": _payload(sheet).name, **result.facts}
     if sheet.token:
         facts["token"] = sheet.token.hex()
@@ -377,11 +379,11 @@ def _record(
         earlier = deciding_comparison(attached, records_of(journal))
         if not (
             earlier
-            and earlier.event == act
+            and earlier.event == event
             and facts.items() <= earlier.facts.items()
             and ("unlisted" in facts) == ("unlisted" in earlier.facts)
         ):
-            journal.record(act, **facts, signing_digests=digests)
+            journal.record(event, **facts, signing_digests=digests)
 
 
 def _record_lines(journal: Journal, file: _ComparedFile, reference: _Reference) -> None:
@@ -657,7 +659,7 @@ def _compare_list(
     unread = say(
         "No checksum for {name} could be read from this text. Paste only its {hash} hash."
     )
-    unread = unread.format(name=_payload(sheet).name, hash=function.words)
+    unread = unread.format(name=_payload(sheet).name, hash=function.label)
     if reference.file and not reference.checksums:
         return unread
     if not reference.checksums:
@@ -670,7 +672,7 @@ def _compare_list(
     if not comparable:
         message = say("This checksum uses another algorithm, {found}. Ask for the {wanted}.")
         found = (candidates or reference.checksums)[0].algorithm
-        return message.format(found=found, wanted=function.words)
+        return message.format(found=found, wanted=function.label)
     if not candidates:
         has_names = any(checksum.name for checksum in comparable)
         if not is_chosen:
@@ -728,7 +730,7 @@ def _single_checksum(sheet: OperationRequest, reference: _Reference) -> list[Lis
 def _comparable(
     sheet: OperationRequest, checksums: Sequence[ListedChecksum]
 ) -> list[ListedChecksum]:
-    algorithm = compared_hash(sheet).words
+    algorithm = compared_hash(sheet).label
     return [
         checksum
         for checksum in checksums

@@ -15,7 +15,7 @@ from pathlib import Path
 
 from approver_gui.flows.approving.checks.content_checks import COMPARISON_ADVICE
 from approver_gui.flows.approving.checks.reviews import scope_of
-from approver_gui.flows.approving.record import CHECKSUM_ACTS, OperationRecords
+from approver_gui.flows.approving.record import CHECKSUM_EVENTS, OperationRecords
 from approver_gui.flows.approving.related_files import AttachedSheet
 from approver_gui.journal import Entry, JournalEvent
 from approver_gui.parsing.checksum_lists import parse_checksums
@@ -189,8 +189,8 @@ def _valid_comparisons(scope: RejectionScope, records: OperationRecords) -> list
     Only a comparison of lines records the fact ``unlisted``.
     """
     entries: list[Entry] = []
-    for entry in records.in_scope(scope, *CHECKSUM_ACTS, JournalEvent.LIST_LINES_COMPARED):
-        if entry.event in CHECKSUM_ACTS:
+    for entry in records.in_scope(scope, *CHECKSUM_EVENTS, JournalEvent.LIST_LINES_COMPARED):
+        if entry.event in CHECKSUM_EVENTS:
             entries.append(entry)
         elif not entry.texts("unlisted"):
             digests = entry.texts("signing_digests")
@@ -228,8 +228,10 @@ def apply_checksum(
     if state and state.outcome is ChecksumOutcome.MISMATCH:
         return (Finding("S15", Verdict.STOP, state.message), *findings)
     if attached and state and state.outcome is ChecksumOutcome.MATCH:
-        kept = (it for it in findings if not _is_replaced_by_match(it, attached.file.sheet))
-        return (*kept, *state.findings, Finding("S15", Verdict.GOOD, state.message))
+        remaining = (
+            it for it in findings if not _is_replaced_by_match(it, attached.file.sheet)
+        )
+        return (*remaining, *state.findings, Finding("S15", Verdict.GOOD, state.message))
     return (*findings, *(state.findings if state else ()))
 
 
@@ -258,7 +260,7 @@ def _uncompared(attached: AttachedSheet, payload: SheetPayload) -> ChecksumState
     if sheet.signs_digest and not impossible_signing(sheet):
         if attached.preview:
             label = say("{hash} digest to be signed, as supplied by the sender")
-            label = label.format(hash=compared_hash(sheet).words)
+            label = label.format(hash=compared_hash(sheet).label)
             return ChecksumState(attached.preview.raw, label)
         label = say("The digest to be signed is missing. The sheet states only its SHA-256")
     elif attached.seen.is_unverified:

@@ -17,7 +17,6 @@ from approver_gui.flows.approving.profiles.earlier_payloads import EarlierPayloa
 from approver_gui.flows.approving.record import OperationRecords, records_of
 from approver_gui.flows.approving.stored_payloads import ReviewedPayloads
 from approver_gui.flows.exchange.operation_names import labelled_id
-from approver_gui.flows.files import portable_file_name, read_file
 from approver_gui.flows.receipts.receipt import (
     SeenPayload,
     check_execution,
@@ -25,6 +24,7 @@ from approver_gui.flows.receipts.receipt import (
     read_signed_file,
 )
 from approver_gui.flows.receipts.receipt_file import MAX_FILE_BYTES, ReceiptFile, parse
+from approver_gui.flows.user_files import portable_file_name, read_file
 from approver_gui.journal import Entry, Fact, Journal, JournalEvent
 from approver_gui.keys.store import KeyInfo
 from approver_gui.signing.checks import Finding, Verdict, doubt, good, stop, worst_verdict
@@ -364,13 +364,17 @@ def _rejection_findings(
 ) -> Iterator[Finding]:
     """Warn if the operation stood rejected when its receipt first arrived."""
     scope = rejection_scope(receipt.sheet.sheet)
-    acts = JournalEvent.TOKEN_REJECTED, JournalEvent.REQUEST_ACCEPTED, JournalEvent.TOKEN_SIGNED
+    events = (
+        JournalEvent.TOKEN_REJECTED,
+        JournalEvent.REQUEST_ACCEPTED,
+        JournalEvent.TOKEN_SIGNED,
+    )
     decisions = [
         entry
-        for entry in records.in_scope(scope, *acts)
+        for entry in records.in_scope(scope, *events)
         if entry.event == JournalEvent.TOKEN_REJECTED or entry.text("content") == scope.content
     ]
-    decisions += records.about_token(receipt.token.digest.hex(), *acts)
+    decisions += records.about_token(receipt.token.digest.hex(), *events)
     earlier = (it for it in decisions if not recorded or it.position < recorded[0].position)
     last = max(earlier, key=lambda entry: entry.position, default=None)
     if last and last.event == JournalEvent.TOKEN_REJECTED:

@@ -14,7 +14,7 @@ from approver_gui.flows.approving.profiles.history_log import EntryHeading
 from approver_gui.flows.approving.profiles.store import baseline_ranks
 from approver_gui.payloads.history.accounts import Notations
 from approver_gui.payloads.history.comparing import EarlierPayees, PayeeState, salted_hash
-from approver_gui.payloads.history.payment_history import OlderPayments, standing_runs
+from approver_gui.payloads.history.payment_history import OlderPayments, active_runs
 from approver_gui.payloads.history.payment_runs import PaymentRun, by_payee, payments_of
 from approver_gui.payloads.preview import MOST_NAMED, Payee, Value
 from approver_gui.text import Sentence, say
@@ -70,13 +70,13 @@ def compare_baseline(
     plan = profiles.plan(key, [file for file in files if not file.problem], now)
     ranks = dict(zip(plan.headings, baseline_ranks(plan.headings.values()), strict=True))
     runs = [(it.salt, run) for it in plan.approved for run in it.payments.runs or ()]
-    for entry in plan.kept.values():
+    for entry in plan.unchanged.values():
         rank = ranks[entry.heading.content]
         runs += ((plan.salt, run) for run in entry.ranked(*rank).payments.runs or ())
     salted = [(history.salt, history.payments) for history in plan.approved]
     older = OlderPayments(salted, lambda: EarlierPayees(()))
     compared = []
-    stored = {digest: entry.heading for digest, entry in plan.kept.items()}
+    stored = {digest: entry.heading for digest, entry in plan.unchanged.items()}
     earlier = {heading.content: heading for heading in profiles.learned(key)}
     for file in files:
         changes = list[BaselineChange]()
@@ -200,7 +200,7 @@ def _payee_changes(
         runs = {index: earlier[index][1] for index in known[at]}
         unknown = {*written}
         replaced = dict[Value, None]()
-        for index in standing_runs(runs):
+        for index in active_runs(runs):
             salt, run = earlier[index]
             own = {salted_hash(salt, account): account for account in written}
             for account in run.accounts[known[at][index]].split():
@@ -210,8 +210,8 @@ def _payee_changes(
                     ending = (run.endings or {}).get(account, "")
                     replaced[f"\u2026{ending}" if ending else say("an earlier account")] = None
         if unknown or replaced:
-            stands = len(earlier) in standing_runs({**runs, len(earlier): added[1]})
-            kind = BaselineChangeKind.CHANGED if stands else BaselineChangeKind.OUTDATED
+            is_active = len(earlier) in active_runs({**runs, len(earlier): added[1]})
+            kind = BaselineChangeKind.CHANGED if is_active else BaselineChangeKind.OUTDATED
             if not is_list:
                 shown = ", ".join([written[it].whole for it in written if it in unknown])
-            yield BaselineChange(kind, name, shown, tuple(replaced) if stands else ())
+            yield BaselineChange(kind, name, shown, tuple(replaced) if is_active else ())

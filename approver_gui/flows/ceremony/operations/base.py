@@ -49,7 +49,7 @@ class BaseOperation:
     def title(self) -> Sentence:
         return self.called.format(**self.values(short=True))
 
-    def act(self) -> Sentence:
+    def action(self) -> Sentence:
         return self.does.format(**self.values(short=True))
 
     def sentence(self) -> Sentence:

@@ -86,7 +86,7 @@ class SigningUse:
 class _KeyUseIndex:
     """The uses of all keys, oldest first."""
 
-    ACTS: ClassVar[Collection[str]] = (
+    EVENTS: ClassVar[Collection[str]] = (
         JournalEvent.REVIEW_REQUESTED,
         JournalEvent.OPERATION_FIXED,
         JournalEvent.EXECUTION_DONE,
@@ -159,7 +159,7 @@ def read_key_purposes(
     are the key references in CA folders. Those name no cluster, so they count only for keys
     with no uses.
     """
-    names = {"", *(cluster.idents if cluster else ())}
+    names = {"", *(cluster.journal_ids if cluster else ())}
     everywhere = tuple(journal.summary(_KeyUseIndex).uses.values())
     uses = [use for use in everywhere if use.cluster in names]
     first = {use.key: use.purpose for use in reversed(uses)}
@@ -186,5 +186,5 @@ def purpose_warning(known: Collection[Purpose], purpose: Purpose | None) -> Sent
         " purpose from its set-up or its first request, even a cancelled one. Check that it is"
         " the right key. {change}"
     ).format(change=change)
-    used = tuple(words for item, words in _FILES.items() if item in known)
+    used = tuple(label for item, label in _FILES.items() if item in known)
     return message.format(known=used, purpose=_FILES[purpose])

@@ -11,7 +11,7 @@ from pathlib import Path
 from approver_gui.cluster.reading import clean_chain, read_chain
 from approver_gui.cluster.x509 import Certificate, name_text
 from approver_gui.errors import CertificateError, RefusedError
-from approver_gui.flows.files import read_file
+from approver_gui.flows.user_files import read_file
 from approver_gui.hsm.answers import TrustAnchor
 from approver_gui.hsm.types import MAX_FILE_BYTES, MAX_TRUST_ANCHOR_BYTES
 from approver_gui.text import Sentence, say

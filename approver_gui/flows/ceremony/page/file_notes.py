@@ -17,10 +17,10 @@ from approver_gui.flows.ceremony.operations.changed_files import (
     ReplacedFileError,
     about_files,
     changed_files,
-    changed_words,
+    changed_message,
     joined,
     origins_of,
-    signed_words,
+    signed_message,
 )
 from approver_gui.flows.ceremony.operations.kinds import SignPayload
 from approver_gui.flows.ceremony.page.corrections import RejectedOperation
@@ -71,7 +71,7 @@ class FileCorrection:
         earlier = _signed_data(self.operation)
         return present is not None and not earlier.isdisjoint(_signed_data(present))
 
-    def rejection_words(self, present: SignPayload | None) -> Sentence | None:
+    def rejection_message(self, present: SignPayload | None) -> Sentence | None:
         """Describe the rejections, and whether they bind the operation in the form, if any."""
         if not self.rejections:
             return None
@@ -94,7 +94,7 @@ def find_correction(
         return None
     rejections: list[Sentence] = []
     with suppress(JournalError):  # The next request reports it.
-        for rejection in index_of(journal).record_of(ceremony_id).standing():
+        for rejection in index_of(journal).record_of(ceremony_id).active_rejections():
             rejections.append(_earlier_rejection(rejection.username, rejection.reason))
     return FileCorrection(operation, reason, changed, tuple(dict.fromkeys(rejections)))
 
@@ -154,7 +154,7 @@ def _effects(state: CeremonyPageState, sent: SentFiles) -> Iterator[tuple[FileOr
     if batch and state.has_files:
         status = overview(batch, state.all_executions)
         for file in (status.file_statuses[at] for at in status.undone):
-            if file.item.trouble:
+            if file.item.error:
                 effect = _Effect.SKIPPED if file.execution else _Effect.SKIPPED_WITHOUT_TOKEN
                 yield from ((origin, effect) for origin in origins_of(file.item.operation))
 
@@ -184,7 +184,7 @@ def _is_correctable(execution: Execution, state: CeremonyPageState, sent: SentFi
 def _warning(effect: _Effect, changed: Sequence[FileOrigin]) -> Sentence:
     match effect:
         case _Effect.APPROVED_AND_SIGNED | _Effect.SIGNED:
-            return signed_words(changed, had_approvals=effect is _Effect.APPROVED_AND_SIGNED)
+            return signed_message(changed, had_approvals=effect is _Effect.APPROVED_AND_SIGNED)
         case _Effect.LIVE:
             advice = say(
                 "The token is for the earlier content. To use the new content, cancel the"
@@ -209,7 +209,7 @@ def _warning(effect: _Effect, changed: Sequence[FileOrigin]) -> Sentence:
             )
         case _:
             assert_never(effect)
-    return joined(changed_words(changed), advice)
+    return joined(changed_message(changed), advice)
 
 
 def with_file_notes(
@@ -248,7 +248,7 @@ def _replaced_origins(state: CeremonyPageState, sent: SentFiles) -> Origins:
         return sent.origins(state.ceremony)
     if state.batch and state.batch.transaction:
         first = state.batch.items[0]
-        if isinstance(first.trouble, ReplacedFileError):
+        if isinstance(first.error, ReplacedFileError):
             return origins_of(first.operation)
     return ()
 
@@ -273,10 +273,10 @@ def _with_earlier_rejections(
         is_relevant = was_open and not is_binding and earlier.operation_id in note.rejected_ids
         if note.verified_rejection and is_relevant:
             rejection = note.verified_rejection.rejection
-            words = joined(
+            message = joined(
                 _earlier_rejection(rejection.username, rejection.reason), _NOT_BINDING
             )
-            words = about_file(earlier.name, words)
-            others = (it for it in problems if it.words not in (note.words, words))
-            problems = (OpenProblem(Verdict.DOUBT, words, may_be_rejection=True), *others)
+            message = about_file(earlier.name, message)
+            others = (it for it in problems if it.message not in (note.message, message))
+            problems = (OpenProblem(Verdict.DOUBT, message, may_be_rejection=True), *others)
     return replace(status, problems=problems)

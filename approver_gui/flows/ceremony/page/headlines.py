@@ -58,7 +58,7 @@ def headline(execution: Execution) -> Sentence:
             message = say("{why}. Nothing was executed.").format(why=_WHY_VOID[cause])
         case _:
             assert_never(execution.stage)
-    return message.format(act=operation.act(), name=operation.title())
+    return message.format(act=operation.action(), name=operation.title())
 
 
 def live_rejected_by(execution: Execution) -> str:
@@ -75,7 +75,7 @@ def missing_count_text(execution: Execution, singular: Sentence, more: Sentence)
     return singular if count == 1 else more.format(count=count)
 
 
-def veto_words(names: str, *, has_token: bool) -> Sentence:
+def veto_message(names: str, *, has_token: bool) -> Sentence:
     """Explain how an operation can continue through an executor after a rejection."""
     message = say(
         "The executor allows no override. To continue, request a new token. It needs approval"

@@ -43,7 +43,7 @@ from approver_gui.flows.ceremony.page.request_groups import RequestGroup
 from approver_gui.flows.ceremony.page.state import CeremonyPageState
 from approver_gui.flows.ceremony.page.unread_replies import UnreadReplies
 from approver_gui.flows.ceremony.rejections.possible import PossibleRejections
-from approver_gui.flows.ceremony.returned_files import (
+from approver_gui.flows.ceremony.reply_delivery import (
     AddedReply,
     Delivery,
     ReturnedFile,
@@ -62,8 +62,8 @@ from approver_gui.flows.exchange.unread import (
     read_content_id,
     suggests_rejection,
 )
-from approver_gui.flows.files import read_file
 from approver_gui.flows.folder_timeout import in_folder, require_response
+from approver_gui.flows.user_files import read_file
 from approver_gui.qr.pictures import ImageScanner
 from approver_gui.signing.token_file import MAX_FILE_BYTES
 from approver_gui.text import Sentence, say
@@ -147,8 +147,8 @@ def import_files(
     finally:
         if replies is not None:
             replies += delivery.replies
-    for returned, verdict, words in delivery.notices:
-        message = say("{file}: {words}").format(file=returned.name, words=words)
+    for returned, verdict, sentence in delivery.notices:
+        message = say("{file}: {words}").format(file=returned.name, words=sentence)
         notices[returned.target].append(CeremonyEvent(now, verdict, message))
     requests = _request_ids(flow, reviews) if delivery.unrelated else ()
     unused, unrelated = _split_unrelated(delivery.unrelated, requests)
@@ -247,8 +247,8 @@ def _why_unused(note: ReplyNote, update: NoteUpdate) -> Sentence:
     """Return a note's message, or the advice for an approval of a token that has ended."""
     for other in update.notes:
         if other.file == note.file and other.cause is NoteCause.EARLIER_TOKEN:
-            return about_file(other.file, other.words)
-    return note.words
+            return about_file(other.file, other.message)
+    return note.message
 
 
 def _events_by_target(
@@ -345,7 +345,7 @@ def add_late_rejections(
         for f in c.after.findings
         if f.file in c.names
     )
-    messages = [*added, *(notice.words for notice in delivery.notices)]
+    messages = [*added, *(notice.message for notice in delivery.notices)]
     if messages and unused:
         message = say("{words} (Not added, because only rejections can be added now: {files})")
         messages[-1] = message.format(words=messages[-1], files=tuple(unused))

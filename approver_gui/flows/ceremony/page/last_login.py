@@ -31,8 +31,12 @@ def last_login(journal: Journal, cluster: KnownCluster | None) -> UserRef | None
 
 def _session_entries(journal: Journal, cluster: KnownCluster | None) -> Iterator[Entry]:
     """Return the entries about a cluster's sessions and logins, latest first."""
-    acts = JournalEvent.SESSION_OPENED, JournalEvent.LOGGED_IN, JournalEvent.LOGGED_OUT
+    events = JournalEvent.SESSION_OPENED, JournalEvent.LOGGED_IN, JournalEvent.LOGGED_OUT
     if cluster is None:
-        return (entry for entry in journal.find_latest_first(*acts) if not entry.text(CLUSTER))
-    by_id = [journal.find_latest_first(*acts, **{CLUSTER: name}) for name in cluster.idents]
+        return (
+            entry for entry in journal.find_latest_first(*events) if not entry.text(CLUSTER)
+        )
+    by_id = [
+        journal.find_latest_first(*events, **{CLUSTER: name}) for name in cluster.journal_ids
+    ]
     return merge(*by_id, key=lambda entry: entry.position, reverse=True)

@@ -37,8 +37,8 @@ from approver_gui.flows.ceremony.operations.signatures import (
 )
 from approver_gui.flows.ceremony.sheets import place_for
 from approver_gui.flows.ceremony.transactions import transaction_of
-from approver_gui.flows.files import names_in, portable_file_name, read_file, write_file
 from approver_gui.flows.folder_timeout import require_response, time_limited
+from approver_gui.flows.user_files import names_in, portable_file_name, read_file, write_file
 from approver_gui.hsm.types import Mechanism
 from approver_gui.journal import Journal
 from approver_gui.keys.pem import public_der
@@ -109,7 +109,7 @@ class RecipientFiles:
             return say(
                 "No OpenSSL command is offered for a pre-computed hash with {mechanism}."
                 " Recipients can check the receipt with approver-gui receipt verify."
-            ).format(mechanism=self.payload.mechanism.words)
+            ).format(mechanism=self.payload.mechanism.label)
         if self._is_too_large_for_openssl:
             return _VERIFY_RECEIPT if self.has_receipt else _USE_NEWER_OPENSSL
         if self.payload.mechanism in _RECENT_MECHANISMS:

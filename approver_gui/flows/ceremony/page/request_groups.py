@@ -120,7 +120,7 @@ def read_group(
     state: LoggedIn,
     journal: Journal,
 ) -> RequestGroup:
-    shown = tuple(reviews.with_standing_rejections(s, state.roster) for s in requests)
+    shown = tuple(reviews.with_active_rejections(s, state.roster) for s in requests)
     listed = {ceremony.id for ceremony in state.ceremonies}
     times = []
     for digest in (stored.request.digest.hex() for stored in requests):

@@ -130,7 +130,7 @@ class SentFiles:
         for at in status.undone:
             item = batch.items[at]
             if self._later_ids(origins_of(item.operation)):
-                batch = batch.put(at, replace(item, is_asked=True, trouble=ReplacedFileError()))
+                batch = batch.put(at, replace(item, is_asked=True, error=ReplacedFileError()))
         return batch
 
 

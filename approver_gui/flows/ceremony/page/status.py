@@ -28,7 +28,7 @@ from approver_gui.flows.ceremony.page.headlines import (
     headline,
     headline_of,
     progress,
-    veto_words,
+    veto_message,
 )
 from approver_gui.flows.ceremony.page.reply_notes import (
     NoteCause,
@@ -44,14 +44,14 @@ from approver_gui.flows.ceremony.page.request_groups import RequestGroup, reques
 from approver_gui.flows.ceremony.page.state import CeremonyPageState
 from approver_gui.flows.ceremony.page.unread_replies import UnreadEntries, pending_operations
 from approver_gui.flows.ceremony.rejections.objections import (
-    override_words,
+    override_message,
     rejected_by,
-    token_only_words,
+    token_only_message,
 )
 from approver_gui.flows.ceremony.reviews.replies import ReplyState, ReviewerStatus
-from approver_gui.flows.ceremony.sheets import excused_words
-from approver_gui.flows.exchange.unread import unread_words
-from approver_gui.flows.gate.objections import rejection_words
+from approver_gui.flows.ceremony.sheets import excused_message
+from approver_gui.flows.exchange.unread import unread_message
+from approver_gui.flows.gate.objections import rejection_message
 from approver_gui.signing.checks import KEY_SERVICES, Verdict
 from approver_gui.signing.messages import MAX_SHOWN_CHARACTERS
 from approver_gui.text import Sentence, say, short_time, verbatim
@@ -93,7 +93,7 @@ class OpenProblem:
     """A problem whose cause has not ended, and that is not in an approver's row."""
 
     verdict: Verdict | None  # None for a note
-    words: Sentence
+    message: Sentence
     check_id: str = ""
     may_be_rejection: bool = field(default=False, compare=False)
 
@@ -143,7 +143,7 @@ def _whole(reason: str) -> Sentence | str:
 
 
 def _whole_rejection(file: RejectionFile) -> Sentence:
-    return rejection_words(file).format(reason=_whole(file.rejection.reason))
+    return rejection_message(file).format(reason=_whole(file.rejection.reason))
 
 
 def page_status(state: CeremonyPageState, facts: PageFacts) -> PageStatus:
@@ -156,7 +156,7 @@ def page_status(state: CeremonyPageState, facts: PageFacts) -> PageStatus:
         status = _batch_status(batch, state, facts, is_acting=is_acting)
     elif state.ceremony and state.ceremony.is_live:
         status = _live_status([state.ceremony], state, facts)
-    elif execution := state.deed:
+    elif execution := state.execution:
         can_repeat = may_repeat(execution)
         if isinstance(execution, Ceremony) and execution.review:
             can_repeat = facts.is_request_open and isinstance(execution.stage, TokenUnusable)
@@ -208,7 +208,7 @@ def _with_unread(status: PageStatus, state: CeremonyPageState, facts: PageFacts)
     entries = {entry for op_id in ids for entry in facts.unread.get(op_id, ())}
     if not entries:
         return status
-    note = OpenProblem(None, unread_words(entries), may_be_rejection=True)
+    note = OpenProblem(None, unread_message(entries), may_be_rejection=True)
     return replace(status, problems=(*status.problems, note))
 
 
@@ -266,19 +266,21 @@ def _finding_problems(findings: Sequence[FileFinding]) -> Iterator[OpenProblem]:
         elif seen[finding.check_id] == _MAX_FINDINGS_PER_CHECK + 1:
             count = totals[finding.check_id] - _MAX_FINDINGS_PER_CHECK
             message = say("More findings like these: {count}.").format(count=count)
-            yield replace(_problem(finding), words=message)
+            yield replace(_problem(finding), message=message)
 
 
 def _problem(cause: FileFinding | ReplyNote) -> OpenProblem:
     if isinstance(cause, FileFinding):
-        words = about_file(cause.file, cause.words)
+        sentence = about_file(cause.file, cause.words)
         is_rejection = cause.check_id == "M29"
-        return OpenProblem(cause.verdict, words, cause.check_id, may_be_rejection=is_rejection)
+        return OpenProblem(
+            cause.verdict, sentence, cause.check_id, may_be_rejection=is_rejection
+        )
     if cause.cause is NoteCause.EARLIER_TOKEN:
         message = say("{name} signed an earlier token. Ask them to sign the new one.")
         return OpenProblem(cause.verdict, message.format(name=cause.signer), "M12")
     causes = (NoteCause.UNREAD, NoteCause.UNVERIFIED_REJECTION, NoteCause.EARLIER_REJECTION)
-    return OpenProblem(cause.verdict, cause.words, may_be_rejection=cause.cause in causes)
+    return OpenProblem(cause.verdict, cause.message, may_be_rejection=cause.cause in causes)
 
 
 # --- Live tokens ---
@@ -361,7 +363,7 @@ def _live_status(
 def _veto(ceremonies: Iterable[Ceremony]) -> Iterator[OpenProblem]:
     if vetoed := [*filter(is_vetoed, ceremonies)]:
         has_token = all(ceremony.is_live for ceremony in vetoed)
-        yield OpenProblem(None, veto_words(rejected_by(vetoed), has_token=has_token))
+        yield OpenProblem(None, veto_message(rejected_by(vetoed), has_token=has_token))
 
 
 # --- The approvers of a token ---
@@ -443,13 +445,13 @@ def _noted(
         return None
     name = _name(approver_status, ceremony)
     if mistake := next((it for it in own if it.cause is not NoteCause.EARLIER_TOKEN), None):
-        return PersonStatus(name, "stop", say("Not accepted"), mistake.words)
+        return PersonStatus(name, "stop", say("Not accepted"), mistake.message)
     status = say("Signed an earlier token")
     if any(note.token_number == ceremony.token_number - 1 for note in own):
         status = say("Signed the previous token")
     if ceremony.tally.is_complete:
         return PersonStatus(name, "waiting", status)
-    return PersonStatus(name, "doubt", status, own[-1].words)
+    return PersonStatus(name, "doubt", status, own[-1].message)
 
 
 def _waiting(
@@ -532,7 +534,9 @@ def _with_later_rejections(
             files.append(note.verified_rejection)
     known = {_whole_rejection(file) for it in ceremonies for file in it.verified_rejections}
     stated = map(_whole_rejection, files)
-    later = [OpenProblem(Verdict.STOP, words, "M28") for words in stated if words not in known]
+    later = [
+        OpenProblem(Verdict.STOP, message, "M28") for message in stated if message not in known
+    ]
     return replace(status, problems=(*later, *status.problems))
 
 
@@ -579,7 +583,7 @@ def _with_cancelled_tokens(
 
 def _with_repeat_warnings(status: PageStatus, group: RequestGroup) -> PageStatus:
     """Warn that a request's content was executed separately, and suggest no further token."""
-    warnings = (OpenProblem(Verdict.DOUBT, words) for words in group.repeat_warnings)
+    warnings = (OpenProblem(Verdict.DOUBT, message) for message in group.repeat_warnings)
     if status.next_action in (NextAction.NEW_TOKEN, NextAction.REQUEST_TOKEN):
         status = replace(status, next_action=NextAction.NONE, detail=None)
     return replace(status, problems=(*warnings, *status.problems))
@@ -590,14 +594,14 @@ def _objections(ceremonies: Sequence[Ceremony]) -> Iterator[OpenProblem]:
         for file in ceremony.verified_rejections:
             yield OpenProblem(Verdict.STOP, _whole_rejection(file), "M28")
         if ceremony.override_reason is not None:
-            reason = override_words(ceremony.override_reason)
+            reason = override_message(ceremony.override_reason)
             if ceremony.unexcused and not ceremony.verified_rejections:
                 yield OpenProblem(Verdict.DOUBT, reason, "M24")
             else:
                 yield OpenProblem(Verdict.STOP, reason, "M28")
     used = [it for it in ceremonies if not isinstance(it.stage, TokenUnusable)]
     if names := sorted({name for ceremony in used for name in ceremony.unexcused}):
-        yield OpenProblem(Verdict.DOUBT, token_only_words(names), "M24")
+        yield OpenProblem(Verdict.DOUBT, token_only_message(names), "M24")
     if names := sorted({name for ceremony in used for name in ceremony.excused}):
         message = say("Signed only the token: {names}").format(names=", ".join(names))
         yield OpenProblem(None, message, "M24")
@@ -650,18 +654,18 @@ def _file_problems(batch: BatchStatus, facts: PageFacts) -> Iterator[OpenProblem
     for file in batch.file_statuses:
         if not isinstance(ceremony := file.execution, Ceremony):
             continue
-        in_row = (file.words, dict(file.words.values).get("why"))
-        for words in dict.fromkeys(map(_whole_rejection, ceremony.verified_rejections)):
-            rejected.setdefault(words, []).append(file.item.operation.payload.name)
+        in_row = (file.message, dict(file.message.values).get("why"))
+        for sentence in dict.fromkeys(map(_whole_rejection, ceremony.verified_rejections)):
+            rejected.setdefault(sentence, []).append(file.item.operation.payload.name)
         findings += (it for it in _findings_of(ceremony, facts) if it.words not in in_row)
-    for words, files in rejected.items():
+    for sentence, files in rejected.items():
         count = say("{count} files").format(count=len(files))
         subject = count if len(files) == len(batch.file_statuses) > 1 else ", ".join(files)
-        message = say("{file}: {words}").format(file=subject, words=words)
+        message = say("{file}: {words}").format(file=subject, words=sentence)
         yield OpenProblem(Verdict.STOP, message, "M28")
     yield from _finding_problems(findings)
     if names := sorted({name for ceremony in batch.live for name in ceremony.excused}):
-        yield OpenProblem(None, excused_words(names), "M24")
+        yield OpenProblem(None, excused_message(names), "M24")
 
 
 # --- Requests ---
@@ -719,7 +723,7 @@ def _request_problems(group: RequestGroup, facts: PageFacts) -> Iterator[OpenPro
         yield OpenProblem(Verdict.DOUBT, message.format(names=", ".join(unmet)))
     if rejections and isinstance(facts.session, LoggedIn) and facts.session.user.is_executor:
         names = sorted({file.rejection.username.lower() for file in rejections})
-        yield OpenProblem(None, veto_words(", ".join(names), has_token=False))
+        yield OpenProblem(None, veto_message(", ".join(names), has_token=False))
 
 
 def _reviewer(

@@ -81,7 +81,7 @@ class UnreadReplies:
         self._folders[path] = replace(self._folders[path], has_reply_codes=has_reply_codes)
         self._dropped.add(path)
 
-    def look(self, pending: PendingOperations, places: ReplyPlaces) -> UnreadEntries:
+    def scan(self, pending: PendingOperations, places: ReplyPlaces) -> UnreadEntries:
         """Return the unread entries. A silent or removed drive keeps those last seen on it.
 
         A dropped folder is listed again only while it has an unread entry. Never raises.

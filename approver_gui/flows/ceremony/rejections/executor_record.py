@@ -78,7 +78,7 @@ def _for_executor(
     store: RejectionStore, cluster: SheetCluster
 ) -> Iterator[tuple[RecordedRejection, RejectedFile]]:
     """Yield the standing rejections of a cluster's signatures, with the rejected files."""
-    for rejection in store.index.standing_rejections:
+    for rejection in store.index.active_rejections:
         rejected = store.rejected_file(rejection.rejected)
         sheet = rejected.statement.sheet if rejected else None
         if rejected and sheet and sheet.payload and _is_on(cluster, sheet.cluster):
@@ -119,21 +119,21 @@ class ExecutorRejections:
                 continue
             statement = in_envelope(rejected.statement.body, ())
             try:
-                stands = self._ask(
+                applies = self._ask(
                     SendRejection(self._store.file(rejection).data, statement, scope.to_text())
                 )
             except HsmRefusedError as error:
                 users = [user for user in roster.members if user.key]
                 has_left = users and not is_in_roster(self._store.file(rejection), users)
                 if error.code == "E1" and has_left:
-                    self._mark(rejection, stands=False)  # Its user has left both rosters.
+                    self._mark(rejection, applies=False)  # Its user has left both rosters.
                 else:
                     warning = not_delivered(self._store, rejection, error.detail)
                     self._refused[rejection.id] = warning
                 continue
             self._sent.add((rejection.id, scope))
             self._refused.pop(rejection.id, None)
-            self._mark(rejection, stands=stands)
+            self._mark(rejection, applies=applies)
         self._seen = {it: scope for it, scope in self._scopes().items() if it in scopes}
 
     def _offer_unverified(self, cluster: SheetCluster, *, retry: bool) -> None:
@@ -165,23 +165,23 @@ class ExecutorRejections:
         index = self._store.index
         return {
             rejection.id: index.scope_of(RejectionScope(rejection.added.text("content")))
-            for rejection in index.standing_rejections
+            for rejection in index.active_rejections
         }
 
     def fetch(self, scope: RejectionScope) -> None:
         """Record which rejections apply to an operation according to the executor."""
         scope = self._store.index.scope_of(scope)
-        standing = set()
+        active = set()
         for file in self._listed(scope):
-            standing.add(rejection_id(file))
+            active.add(rejection_id(file))
             if not self._store.index.has_rejection(scope, rejection_id(file)):
                 self._store.record(file, scope)
         for rejection in self._store.index.record_for(scope).rejections:
             is_known = rejection.is_delivered and rejection.id not in self._refused
-            if rejection.id in standing or is_known:
-                self._mark(rejection, stands=rejection.id in standing)
+            if rejection.id in active or is_known:
+                self._mark(rejection, applies=rejection.id in active)
 
-    def _mark(self, rejection: RecordedRejection, *, stands: bool) -> None:
-        if not rejection.is_delivered or rejection.stands != stands:
+    def _mark(self, rejection: RecordedRejection, *, applies: bool) -> None:
+        if not rejection.is_delivered or rejection.applies != applies:
             facts = {"rejection": rejection.id, "username": rejection.username}
-            self._journal.record(JournalEvent.REJECTION_SYNCED, stands=stands, **facts)
+            self._journal.record(JournalEvent.REJECTION_SYNCED, stands=applies, **facts)

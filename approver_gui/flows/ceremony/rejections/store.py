@@ -16,7 +16,7 @@ from dataclasses import dataclass, replace
 from enum import Enum, auto
 
 from approver_gui.errors import FileAccessError, TokenFileError
-from approver_gui.files import make_private_folder, write_atomically
+from approver_gui.filesystem import make_private_folder, write_atomically
 from approver_gui.flows.ceremony.record import (
     CoordinatorIndex,
     CoordinatorRecord,
@@ -28,8 +28,8 @@ from approver_gui.flows.ceremony.rejections.unverified import (
     keep_unverified,
     unverified_id,
 )
-from approver_gui.flows.files import read_file, writing
 from approver_gui.flows.receipts.receipt_file import RejectedFile
+from approver_gui.flows.user_files import read_file, writing
 from approver_gui.journal import Journal, JournalEvent
 from approver_gui.keys.roster import Roster
 from approver_gui.keys.signers import attributed_to_signer
@@ -189,7 +189,7 @@ class RejectionStore:
                 with suppress(FileAccessError, TokenFileError):
                     yield rejection.parse_rejection(self._read(path.name))
 
-    def standing(
+    def active_rejections(
         self,
         sheet: OperationRequest,
         ceremony_id: str = "",
@@ -202,10 +202,10 @@ class RejectionStore:
         """
         record = self.record_for(sheet)
         files = {rejection_id(file): file for file in known}
-        standing = [self.file(r, files.get(r.id)) for r in record.standing(ceremony_id)]
+        active = [self.file(r, files.get(r.id)) for r in record.active_rejections(ceremony_id)]
         recorded = {entry.id for entry in record.rejections}
         unrecorded = (file for name, file in files.items() if name not in recorded)
-        return tuple(dict.fromkeys((*standing, *unrecorded)))
+        return tuple(dict.fromkeys((*active, *unrecorded)))
 
     def rejected_files(self, rejections: Iterable[RejectionFile]) -> tuple[RejectedFile, ...]:
         """Return the stored requests and tokens that these rejections refer to."""

@@ -12,10 +12,10 @@ from pathlib import Path
 from typing import Protocol
 
 from approver_gui.errors import FileAccessError, TokenFileError
-from approver_gui.files import make_private_folder, write_atomically
+from approver_gui.filesystem import make_private_folder, write_atomically
 from approver_gui.flows.ceremony.record import CoordinatorIndex
-from approver_gui.flows.files import read_file, writing
 from approver_gui.flows.receipts.receipt_file import RejectedFile
+from approver_gui.flows.user_files import read_file, writing
 from approver_gui.journal import Journal, JournalEvent
 from approver_gui.keys.roster import Roster
 from approver_gui.keys.signers import as_typed

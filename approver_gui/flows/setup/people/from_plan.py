@@ -8,7 +8,7 @@ from collections.abc import Iterator
 
 from approver_gui.flows.people.policy import has_rules
 from approver_gui.flows.people.roster import MAX_PERSON_CHARACTERS
-from approver_gui.flows.setup.cluster_info import signing_key
+from approver_gui.flows.setup.action_base import signing_key
 from approver_gui.flows.setup.config import UserConfig
 from approver_gui.flows.setup.facts import KnownKey, SetupFacts, known_key
 from approver_gui.flows.setup.flow import SetupFlow, knows_executor
@@ -230,8 +230,8 @@ def _is_edited_by_hand(user: UserConfig, flow: SetupFlow, facts: SetupFacts) -> 
     saves = cluster_entries(
         flow.services.journal, JournalEvent.ROSTER_CHANGED, JournalEvent.ROSTER_IMPORTED
     )
-    acts = [it.event for it in saves if user.user_id in it.texts("named")]
-    return own is None or (not own.proven_at and acts[-1:] == [JournalEvent.ROSTER_CHANGED])
+    events = [it.event for it in saves if user.user_id in it.texts("named")]
+    return own is None or (not own.proven_at and events[-1:] == [JournalEvent.ROSTER_CHANGED])
 
 
 def _is_named(fingerprint: str, stated: str) -> bool:

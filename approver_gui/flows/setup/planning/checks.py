@@ -19,12 +19,12 @@ from approver_gui.cluster.port import ClusterDescription
 from approver_gui.errors import ApproverError
 from approver_gui.flows.cluster import cluster_connection
 from approver_gui.flows.cluster.cluster_connection import Local, require_existing
-from approver_gui.flows.files import read_file
 from approver_gui.flows.setup.cluster_actions import HOPELESS
 from approver_gui.flows.setup.flow import SetupDependencies, open_setup
 from approver_gui.flows.setup.plan import TrustedRootConfig
 from approver_gui.flows.setup.planning.draft import ClusterLocation, PlanDraft
 from approver_gui.flows.setup.target import AwsChoice, SetupTarget, aws
+from approver_gui.flows.user_files import read_file
 from approver_gui.hsm.answers import Key
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, say
@@ -53,7 +53,7 @@ def check_inputs(draft: PlanDraft) -> object:
         return None
 
 
-def check_plan(draft: PlanDraft, ports: SetupDependencies) -> tuple[PlanCheck, ...]:
+def check_plan(draft: PlanDraft, dependencies: SetupDependencies) -> tuple[PlanCheck, ...]:
     """Run the checks that apply to a draft.
 
     Returns no results for an embedded cluster, or if the draft does not identify a cluster yet.
@@ -62,20 +62,22 @@ def check_plan(draft: PlanDraft, ports: SetupDependencies) -> tuple[PlanCheck, .
         target = draft.target()
     except ValueError:
         return ()
-    return () if target.is_rehearsal else tuple(_checks(draft, target, ports))
+    return () if target.is_rehearsal else tuple(_checks(draft, target, dependencies))
 
 
-def list_clusters(draft: PlanDraft, ports: SetupDependencies) -> tuple[ClusterDescription, ...]:
+def list_clusters(
+    draft: PlanDraft, dependencies: SetupDependencies
+) -> tuple[ClusterDescription, ...]:
     """Return the clusters in the draft's region, or none if it has no valid region."""
     try:
         choice = aws(draft.region, "", draft.profile)
     except ValueError:
         return ()
-    return ports.aws(choice).clusters()
+    return dependencies.aws(choice).clusters()
 
 
 def inspect_cluster(
-    draft: PlanDraft, ports: SetupDependencies, keys: Sequence[Key] = ()
+    draft: PlanDraft, dependencies: SetupDependencies, keys: Sequence[Key] = ()
 ) -> PlanDraft:
     """Query an existing cluster and return the draft prefilled with its users and key.
 
@@ -87,17 +89,17 @@ def inspect_cluster(
     except ValueError:
         return draft
     require_existing(target.connection)
-    return draft.prefilled(open_setup(target, ports).read_facts(), keys)
+    return draft.prefilled(open_setup(target, dependencies).read_facts(), keys)
 
 
 def _checks(
-    draft: PlanDraft, target: SetupTarget, ports: SetupDependencies
+    draft: PlanDraft, target: SetupTarget, dependencies: SetupDependencies
 ) -> Iterator[PlanCheck]:
     facts = draft.known
     is_initialised = facts is not None and facts.is_initialised
     if isinstance(target.plane, AwsChoice):
         try:
-            plane = ports.aws(target.plane)
+            plane = dependencies.aws(target.plane)
             if target.cluster_id:
                 described = plane.describe(target.cluster_id)
                 is_initialised, result = described.is_initialised, _cluster(described)
@@ -111,12 +113,12 @@ def _checks(
         except ApproverError as error:
             result = Verdict.STOP, _error_text(error)
         yield PlanCheck(say("AWS access"), *result)
-    yield PlanCheck(say("cloudhsm-cli host"), *_host(draft, target, ports))
+    yield PlanCheck(say("cloudhsm-cli host"), *_host(draft, target, dependencies))
     if not is_initialised:
         configs = {config.root: config for config in draft.roots}
         for root, title in _ROOT_TITLES.items():
             config = configs.get(root, TrustedRootConfig(root))
-            yield PlanCheck(title, *_root(config, draft, ports.clock()))
+            yield PlanCheck(title, *_root(config, draft, dependencies.clock()))
 
 
 def _error_text(error: ApproverError) -> Sentence:
@@ -130,7 +132,7 @@ def _cluster(described: ClusterDescription) -> _Result:
     return verdict, text.format(cluster=described.cluster_id, state=described.state)
 
 
-def _host(draft: PlanDraft, target: SetupTarget, ports: SetupDependencies) -> _Result:
+def _host(draft: PlanDraft, target: SetupTarget, dependencies: SetupDependencies) -> _Result:
     """Check the host. A failure is only a warning, because it is not needed until later."""
     connection = target.connection
     if isinstance(connection, Local) and shutil.which(connection.tool) is None:
@@ -139,7 +141,7 @@ def _host(draft: PlanDraft, target: SetupTarget, ports: SetupDependencies) -> _R
             " activated, or use another host."
         )
         return Verdict.DOUBT, text.format(path=connection.tool)
-    host = cluster_connection.host(connection, (), ports.limits, target.region)
+    host = cluster_connection.host(connection, (), dependencies.limits, target.region)
     try:
         installed = host.read_back()
     except ApproverError as error:

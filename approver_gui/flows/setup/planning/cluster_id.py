@@ -23,14 +23,14 @@ class PlanIdChange:
     because a connection with the new ID would then be recorded as a separate cluster.
     """
 
-    def __init__(self, plan: SetupPlan, new_id: str, ports: SetupDependencies) -> None:
+    def __init__(self, plan: SetupPlan, new_id: str, dependencies: SetupDependencies) -> None:
         self.former_id = plan.target.cluster_id
         self.new_id = new_id
         connection = with_new_id(plan.target.connection, self.former_id, new_id)
         target = replace(plan.target.with_cluster(new_id), connection=connection)
-        self._store = PlanStore(ports.places)
-        self._clusters = KnownClusters(ports.places.clusters_file)
-        self.runner = SetupRunner(replace(plan, target=target), ports, self._store.save)
+        self._store = PlanStore(dependencies.places)
+        self._clusters = KnownClusters(dependencies.places.clusters_file)
+        self.runner = SetupRunner(replace(plan, target=target), dependencies, self._store.save)
 
     def question(self) -> IdQuestion | None:
         """Return the question that :meth:`confirm` answers.
@@ -42,7 +42,7 @@ class PlanIdChange:
             raise self._same_id_error()
         if self._concerns_only_plan():
             return None
-        former = former_cluster(self._clusters.faces(), self.former_id, self.new_id)
+        former = former_cluster(self._clusters.all(), self.former_id, self.new_id)
         has_known_hsm = bool(former.hsms & self.runner.flow.reached_hsms())
         return IdQuestion(self.former_id, self.new_id, has_known_hsm, can_be_same=True)
 
@@ -54,15 +54,15 @@ class PlanIdChange:
 
     def _concerns_only_plan(self) -> bool:
         """Return whether the cluster was never reached, or already has the new ID."""
-        known = self._clusters.faces()
+        known = self._clusters.all()
         address = to_text(self.runner.plan.target.connection)
         cluster = next((it for it in known if it.cluster_id == self.new_id), None)
         if cluster is None:
             return not any(
-                self.former_id in it.idents or address in it.connections for it in known
+                self.former_id in it.journal_ids or address in it.connections for it in known
             )
-        if any(self.former_id in it.idents for it in known):
-            return self.former_id in cluster.idents
+        if any(self.former_id in it.journal_ids for it in known):
+            return self.former_id in cluster.journal_ids
         return address in cluster.connections
 
     def _same_id_error(self) -> RefusedError:

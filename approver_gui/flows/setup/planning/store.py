@@ -17,9 +17,8 @@ from typing import Protocol, runtime_checkable
 
 from approver_gui.cluster.port import ClusterDescription
 from approver_gui.errors import FileAccessError, RefusedError
-from approver_gui.files import PRIVATE, locked, make_private_folder, write_atomically
+from approver_gui.filesystem import PRIVATE, locked, make_private_folder, write_atomically
 from approver_gui.flows.cluster.cluster_connection import Embedded
-from approver_gui.flows.files import read_file, writing
 from approver_gui.flows.setup import target as targets
 from approver_gui.flows.setup.flow import SetupDependencies, open_setup
 from approver_gui.flows.setup.plan import MAX_BYTES, SetupPlan, parse_plan
@@ -27,6 +26,7 @@ from approver_gui.flows.setup.planning import review
 from approver_gui.flows.setup.planning.draft import PlanDraft, new_draft, plans_folder
 from approver_gui.flows.setup.planning.writer import write_plan
 from approver_gui.flows.setup.target import AwsChoice, PlaneChoice, SetupTarget
+from approver_gui.flows.user_files import read_file, writing
 from approver_gui.settings import AppFolders
 
 _NAME_DIGITS = 16
@@ -132,16 +132,16 @@ class _RemotePlane(Protocol):
 
 
 def describe_at_aws(
-    ports: SetupDependencies, cluster_id: str, plane: PlaneChoice | None = None
+    dependencies: SetupDependencies, cluster_id: str, plane: PlaneChoice | None = None
 ) -> ClusterDescription | None:
     """Query AWS if ``plane``, by default that of the cluster's stored plan, uses its API.
 
     This makes one short attempt without prompting. Any failure raises ``ApproverError``.
     """
-    plane = plane or PlanStore(ports.places).plane_of(cluster_id)
+    plane = plane or PlanStore(dependencies.places).plane_of(cluster_id)
     if not isinstance(plane, AwsChoice):
         return None
-    control_plane = ports.aws(plane)
+    control_plane = dependencies.aws(plane)
     if isinstance(control_plane, _RemotePlane):
         return control_plane.describe_briefly(cluster_id)
     return control_plane.describe(cluster_id)
@@ -155,7 +155,7 @@ class RecoveredSetup:
     plan: SetupPlan | None  # None if the user must first complete or confirm the draft
 
 
-def recover_setup(saved_target: str, ports: SetupDependencies) -> RecoveredSetup | None:
+def recover_setup(saved_target: str, dependencies: SetupDependencies) -> RecoveredSetup | None:
     """Reconstruct a plan from the setting ``setup_target``, the cluster and its local files.
 
     This queries the cluster but does not change it or store the plan. Returns None if the
@@ -168,10 +168,10 @@ def recover_setup(saved_target: str, ports: SetupDependencies) -> RecoveredSetup
         return None
     connection = target.connection
     is_deleted = isinstance(connection, Embedded) and not connection.state_file.exists()
-    if is_deleted or PlanStore(ports.places).load_for(target):
+    if is_deleted or PlanStore(dependencies.places).load_for(target):
         return None
-    flow = open_setup(target, ports)
-    blank = new_draft(ports.places, ports.clock(), flow.authorities())
+    flow = open_setup(target, dependencies)
+    blank = new_draft(dependencies.places, dependencies.clock(), flow.authorities())
     facts = flow.read_facts()
     draft = blank.with_target(target).prefilled(facts)
     saved = facts.cluster_config

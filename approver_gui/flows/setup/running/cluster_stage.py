@@ -21,26 +21,25 @@ from approver_gui.errors import (
     HsmUnreachableError,
     RefusedError,
 )
-from approver_gui.files import make_private_folder
+from approver_gui.filesystem import make_private_folder
 from approver_gui.flows.ceremony.model import wrong_state_error
 from approver_gui.flows.cluster.cluster_connection import Embedded
 from approver_gui.flows.cluster.cluster_selection import CLUSTER
-from approver_gui.flows.files import names_in, read_file, writing
 from approver_gui.flows.setup import aws_commands
+from approver_gui.flows.setup.action_base import cluster_lock
 from approver_gui.flows.setup.authority_management import free_backup_path
 from approver_gui.flows.setup.cluster_actions import (
     DEFAULT_LIMITS,
     LISTED_BY,
     awaits_activation,
 )
-from approver_gui.flows.setup.cluster_info import cluster_lock
 from approver_gui.flows.setup.config import MAX_REASON_CHARACTERS
+from approver_gui.flows.setup.config_actions import security_group_note
 from approver_gui.flows.setup.facts import (
     CertificateFile,
     ControlPlaneKind,
     InitialisationAttempt,
 )
-from approver_gui.flows.setup.hsm_actions import security_group_note
 from approver_gui.flows.setup.plan import DEFAULT_COMMON_NAME, SetupPlan
 from approver_gui.flows.setup.running.passwords import ISSUING_CA
 from approver_gui.flows.setup.running.state import (
@@ -71,6 +70,7 @@ from approver_gui.flows.setup.running.stops import (
     WarningsStop,
 )
 from approver_gui.flows.setup.steps import SetupStep, StepStatus, StepView
+from approver_gui.flows.user_files import names_in, read_file, writing
 from approver_gui.hsm.host import REMOVE_CLUSTER_FIRST
 from approver_gui.journal import Entry, JournalEvent, Task, TaskOutcome, task_event
 from approver_gui.keys.passphrase import require_usable
@@ -115,12 +115,13 @@ class ClusterStage:
         if not self._state.facts.cluster_id:
             return
         if self._state.facts.cluster_config != self._state.plan.cluster_config:
-            self._flow.save_wishes(self._state.plan.cluster_config)
+            self._flow.save_config(self._state.plan.cluster_config)
         if self._state.facts.is_initialised and not self._state.facts.stops:
             return
         stated = {own.root: own.fingerprint for own in self._state.plan.roots}
         is_created_here = any(
-            act == JournalEvent.CLUSTER_CREATED for *_, act in self._state.facts.noted.acts
+            event == JournalEvent.CLUSTER_CREATED
+            for *_, event in self._state.facts.noted.events
         )
         trusts_own = self._state.plan.target.is_rehearsal and (
             is_created_here or not self._state.options.is_scripted
@@ -137,8 +138,8 @@ class ClusterStage:
 
     def create(self, view: StepView) -> Stop | None:
         facts = self._state.facts
-        if view.standing is StepStatus.STOPPED:
-            raise facts.plane_trouble or unfinished_step(view)
+        if view.status is StepStatus.STOPPED:
+            raise facts.aws_error or unfinished_step(view)
         if facts.described is None:
             return self._create_cluster()
         if facts.described.hsms or is_changing(facts.described):
@@ -223,8 +224,8 @@ class ClusterStage:
         facts = self._state.facts
         if facts.described:
             return self._add_hsm(self._state.wanted_hsms, AwsWork.FURTHER_HSM)
-        if facts.plane_trouble:
-            raise facts.plane_trouble
+        if facts.aws_error:
+            raise facts.aws_error
         where = self._location()
         cluster_id = facts.cluster_id
         message = say(
@@ -256,7 +257,7 @@ class ClusterStage:
         flow = self._flow
         noted = self._state.facts.noted
         addresses = self._flow.hsm_addresses()
-        last = {act: number for number, _at, act in noted.acts}
+        last = {event: number for number, _at, event in noted.events}
         configured = last.get(JournalEvent.TOOL_CONFIGURED, 0)
         is_due = last.get(_HSM_REQUESTED, 0) > max(configured, noted.last_change)
         line = self._reconfiguration(" ".join(addresses))
@@ -292,8 +293,8 @@ class ClusterStage:
             return self.wait_for_aws(AwsWork.ACTIVATION, known)
         with cluster_lock(self._flow, _CREATION_LOCK):
             facts = self._flow.read_facts()  # another window may have added it
-            if facts.plane_trouble:
-                raise facts.plane_trouble
+            if facts.aws_error:
+                raise facts.aws_error
             described = facts.described
             if described is None or len(existing_hsms(described)) >= wanted:
                 return None
@@ -378,13 +379,13 @@ class ClusterStage:
     # --- Certificates ---
 
     def fetch_certificates(self, view: StepView) -> Stop | None:
-        if view.standing is StepStatus.STOPPED:
-            raise self._state.facts.folder_trouble or unfinished_step(view)
+        if view.status is StepStatus.STOPPED:
+            raise self._state.facts.folder_error or unfinished_step(view)
         is_manual = self._state.facts.way is ControlPlaneKind.BY_HAND
         if is_manual:
             self._take_folder()
         else:
-            self._flow.fetch_papers()
+            self._flow.fetch_certificates()
         for own in self._state.plan.roots:
             if own.file is not None and ROOT_FILE_NAMES[own.root] in self._state.facts.missing:
                 self._flow.take_root(own.root, own.file)
@@ -424,7 +425,7 @@ class ClusterStage:
             for own in self._state.plan.roots:  # the plan may now name the correct file
                 if own.file is not None:
                     self._flow.take_root(own.root, own.file)
-            if self._state.facts.papers_digest != facts.papers_digest:
+            if self._state.facts.certificates_digest != facts.certificates_digest:
                 return None
             raise unfinished_step(view)
         trusted = {known.key_sha256 for known in KNOWN_ROOTS}
@@ -521,8 +522,8 @@ class ClusterStage:
         if issuer is None:
             return
         choices = (JournalEvent.AUTHORITY_CHOSEN, JournalEvent.ISSUING_CERTIFICATE_TAKEN)
-        acts = [entry.event for entry in self._flow.entries() if entry.event in choices]
-        is_imported = acts[-1:] == [JournalEvent.ISSUING_CERTIFICATE_TAKEN]
+        events = [entry.event for entry in self._flow.entries() if entry.event in choices]
+        is_imported = events[-1:] == [JournalEvent.ISSUING_CERTIFICATE_TAKEN]
         if (path := wanted.certificate) and path.exists():
             data = read_file(path, reading.MAX_FILE_BYTES)
             chain = reading.clean_chain(data, path.name, files.read(files.signed_place))
@@ -669,7 +670,7 @@ class ClusterStage:
             csr = self._flow.files.read(own) or b""
             for path in names_in(folder, own.stem, own.suffix):
                 if not path.exists():
-                    self._flow.save_request(path, with_papers=True)
+                    self._flow.save_request(path, with_certificates=True)
                 elif path.stat().st_size != len(csr) or read_file(path, len(csr)) != csr:
                     continue
                 self._saved_csr = path
@@ -761,8 +762,8 @@ class ClusterStage:
 
     def offer_initialisation(self, view: StepView) -> Stop | None:
         facts = self._state.facts
-        if view.standing is StepStatus.STOPPED or not (facts.signed and facts.issuer):
-            raise facts.plane_trouble or unfinished_step(view)
+        if view.status is StepStatus.STOPPED or not (facts.signed and facts.issuer):
+            raise facts.aws_error or unfinished_step(view)
         if facts.described and facts.described.state != AwsClusterState.UNINITIALIZED:
             return self.wait_for_aws(AwsWork.INITIALISATION, facts.described)
         if (at := facts.noted.initialised_at) and at <= self._state.clock() < at + LISTED_BY:

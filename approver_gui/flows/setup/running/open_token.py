@@ -27,17 +27,17 @@ from approver_gui.flows.folder_timeout import (
 )
 from approver_gui.flows.gate.collector import ReplyCollector, read_replies
 from approver_gui.flows.receipts.receipt_file import dump
-from approver_gui.flows.setup.cluster_info import ClusterInfo
+from approver_gui.flows.setup.action_base import ClusterInfo
 from approver_gui.flows.setup.key_doubts import private_key_error, record_second_keys
-from approver_gui.flows.setup.registration import (
+from approver_gui.flows.setup.running.people_tokens import MfaLogin, PolicyRenewal
+from approver_gui.flows.setup.running.stops import OpenToken
+from approver_gui.flows.setup.signed_steps import (
     OpenCeremony,
     Registration,
     VerifiedReply,
-    token_of,
+    token_digests,
     verified_pair,
 )
-from approver_gui.flows.setup.running.people_tokens import MfaLogin, PolicyRenewal
-from approver_gui.flows.setup.running.stops import OpenToken
 from approver_gui.journal import Entry, Journal, JournalEvent, Task, TaskOutcome, task_event
 from approver_gui.parsing.file_types import EXTRACT_KEY_ADVICE, is_certificate, kind_of
 from approver_gui.parsing.pem import blocks, is_key_like
@@ -251,8 +251,8 @@ class TokenExchange:
             entries = journal.about(**self.pending.user_facts)
             return sum(entry.event == _REGISTERING for entry in entries)
         is_policy = isinstance(self.pending, PolicyRenewal)
-        act = JournalEvent.RULES_CHANGED if is_policy else JournalEvent.EXECUTION_BEGUN
-        return sum(entry.event == act for entry in journal.about())
+        event = JournalEvent.RULES_CHANGED if is_policy else JournalEvent.EXECUTION_BEGUN
+        return sum(entry.event == event for entry in journal.about())
 
 
 def remove_stale_files(
@@ -269,8 +269,8 @@ def remove_stale_files(
         entry for entry in cluster.entries() if entry.event == JournalEvent.SETUP_TOKEN_SAVED
     ]
     in_use = {keep.hex(), *locked_tokens(cluster.services.journal)} - {"", ended.hex()}
-    kept = [entry for entry in entries if entry.text("token") in in_use]
-    files = set(_recorded_files(entries)) - set(_recorded_files(kept))
+    current_entries = [entry for entry in entries if entry.text("token") in in_use]
+    files = set(_recorded_files(entries)) - set(_recorded_files(current_entries))
     files -= _signed_test_texts(entries, cluster.services.journal)
     tokens = {entry.text("token") for entry in entries} - {*in_use, ""}
     for folder in {path.parent for path, _digest in files} if with_replies else ():
@@ -279,7 +279,7 @@ def remove_stale_files(
         files.update(
             (folder / name, sha256(data).digest())
             for name, data in replies
-            if token_of(data).hex() in tokens
+            if token_digests(data).hex() in tokens
         )
     for path, digest in sorted(files):
         # The working folder has the test file's original.

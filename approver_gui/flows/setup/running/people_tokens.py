@@ -10,12 +10,12 @@ from approver_gui.errors import RefusedError, TokenFileError
 from approver_gui.flows.ceremony.coordinator import CoordinatorFlow
 from approver_gui.flows.ceremony.session import require_signed_challenge
 from approver_gui.flows.ceremony.sheets import CopiedToken, write_token_files
-from approver_gui.flows.exchange.returned import without_rejections
+from approver_gui.flows.exchange.reply_checks import without_rejections
 from approver_gui.flows.gate.collector import ReplyCollector
 from approver_gui.flows.gate.objections import Objection, decide
 from approver_gui.flows.people.policy import PolicyEditor
 from approver_gui.flows.setup.config import UserConfig
-from approver_gui.flows.setup.registration import token_of
+from approver_gui.flows.setup.signed_steps import token_digests
 from approver_gui.journal import Journal
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.approval_count import FileFinding
@@ -96,7 +96,7 @@ class PolicyRenewal:
         """Count the files that answer this change, and ignore all others."""
         others, rejections = without_rejections(fresh := tuple(files))
         names = {name for name, file in rejections if file.rejection.token == self.digest}
-        names |= {name for name, data in others if token_of(data) == self.digest}
+        names |= {name for name, data in others if token_digests(data) == self.digest}
         known = {data for _name, data in self._files}
         if new := [(name, data) for name, data in fresh if name in names and data not in known]:
             self._files += new

@@ -19,7 +19,7 @@ class KeyBackupReminder(MessagePanel):
 
     def __init__(self, context: ApproverContext) -> None:
         back_up = button(tr("Back up now..."), context.backup_asked.emit)
-        super().__init__("doubt", acts=(back_up,))
+        super().__init__("doubt", buttons=(back_up,))
         store = KeyStore(context.places.keys_folder, no_keyring, context.clock)
         self._key_manager = KeyManager(store, context.journal)
         self._journal_file = context.journal.path
@@ -27,19 +27,19 @@ class KeyBackupReminder(MessagePanel):
         self._worker = Worker(self)  # Reading a long journal must not delay signing.
         self._worker.crashed.connect(context.worker.crashed)
         self._timer = Timer(self, _POLL_MS, self._poll)
-        context.keys_changed.connect(self._look)
+        context.keys_changed.connect(self._refresh)
 
-    def _look(self) -> None:
+    def _refresh(self) -> None:
         self._worker.run(self._find_keys, self._render, ignore)
 
     def _poll(self) -> None:
         """Notice a backup that a command has made since the reminder appeared."""
         if self.isVisible() and not self._worker.is_busy:
-            self._worker.run(self._has_journal_changed, self._look_if, ignore)
+            self._worker.run(self._has_journal_changed, self._refresh_if, ignore)
 
-    def _look_if(self, has_changed: bool) -> None:
+    def _refresh_if(self, has_changed: bool) -> None:
         if has_changed:
-            self._look()
+            self._refresh()
 
     def _has_journal_changed(self) -> bool:
         before = self._journal_size
@@ -54,5 +54,5 @@ class KeyBackupReminder(MessagePanel):
     def _render(self, names: tuple[str, ...]) -> None:
         text = tr("No backup yet: {keys}.").format(keys=", ".join(names))
         advice = tr("Without a backup, a lost key cannot be recovered.")
-        self.tell(f"{text} {advice}" if names else "")
+        self.show_or_hide(f"{text} {advice}" if names else "")
         self._timer.turn(on=bool(names))

@@ -105,12 +105,12 @@ class OperationDialog(TaskDialog):
         if offers := offers + [self.show_file] * bool(row.receipt or row.file):
             self.put_below(FlowLayout(*offers))
 
-    def act(self) -> None:
+    def submit(self) -> None:
         title = self._action.removesuffix("...")
         if not title:
             self.succeed()
         elif ask_to_discard(self, title, self._confirmation, title):
-            super().act()
+            super().submit()
         else:
             self._set_working(working=False)
 

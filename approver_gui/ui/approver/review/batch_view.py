@@ -87,7 +87,7 @@ class ChecksumListEntry(QWidget):
         self.field.dropped.connect(lambda paths: self.compare_requested.emit(paths[0]))
         self.choose_list = button(tr("Choose a checksum list..."), self._choose)
         self.notice = StatusLine(wrap=True)
-        self.notice.words.setFocusPolicy(Qt.FocusPolicy.TabFocus)
+        self.notice.message_label.setFocusPolicy(Qt.FocusPolicy.TabFocus)
         row = hbox(self.field, self.choose_list, grows=0)
         row.setAlignment(self.choose_list, Qt.AlignmentFlag.AlignTop)
         vbox(self, row, self.notice, spacing=4)
@@ -193,7 +193,7 @@ class BatchReviewView(QWidget):
         self.table.verticalScrollBar().setValue(position)
         self._issued = first_issued(*(batch.ready or batch.undecided))
         tokens = () if batch.is_request else batch.ready
-        self._limit.tell(approval_limit(tokens[0], len(tokens)) if tokens else "")
+        self._limit.show_or_hide(approval_limit(tokens[0], len(tokens)) if tokens else "")
 
     def _render_selection(self) -> None:
         if (entry := self.table.current()) is None:

@@ -234,13 +234,13 @@ class ConfirmationView(QWidget):
         self.rejections.show_findings(opened.findings)
         # Rejections can be long enough to push the banner out of view.
         is_advice_apart = repeat is not None and not self.rejections.isHidden()
-        self._advice.tell(text if is_advice_apart else "")
+        self._advice.show_or_hide(text if is_advice_apart else "")
         if self._is_low or is_advice_apart:
             text = f"{text} {title}" if repeat and not is_advice_apart else title
             title = ""
         if (count := len(opened.parts)) > 1:
             text += "\n" + tr("Your approval allows {count} signatures.").format(count=count)
-        self.banner.tell(text, "doubt" if repeat else "good", title)
+        self.banner.show_or_hide(text, "doubt" if repeat else "good", title)
         self.banner.link_checks([repeat.check_id] if repeat else [])
 
     # --- Approving ---

@@ -121,19 +121,19 @@ class DecisionBar(EdgeFrame):
             leading.setAccessibleDescription(message)
 
     def show_verdict(self, verdict: Verdict, *, is_request: bool = False) -> None:
-        self.approve.setText(approving_words(verdict, is_request=is_request))
+        self.approve.setText(approve_label(verdict, is_request=is_request))
         set_property(self.approve, "role", approving_role(verdict))
 
     def show_obstacle(self, reason: str, only_approving: str = "") -> None:
         """Disable both decisions if there is a ``reason``. The other text is also displayed."""
-        self._why_not.tell(only_approving)
+        self._why_not.show_or_hide(only_approving)
         for decision, why in ((self.reject, reason), (self.approve, only_approving or reason)):
             decision.setEnabled(not why)
             decision.setToolTip(plain_tip(why))
             decision.setAccessibleDescription(why)
 
 
-def approving_words(found: Verdict, *, is_request: bool = False) -> str:
+def approve_label(found: Verdict, *, is_request: bool = False) -> str:
     if is_request:
         return {
             Verdict.GOOD: tr("Accept..."),

@@ -2,7 +2,7 @@
 """Import of signed files into ceremonies, and the table of the resulting events.
 
 Files are imported in chunks in the background, so that the window stays responsive.
-``flows.ceremony.returned_files`` decides where each file belongs.
+``flows.ceremony.reply_delivery`` decides where each file belongs.
 """
 
 from collections import deque
@@ -27,7 +27,7 @@ from approver_gui.flows.ceremony.page.importing import (
     import_files,
 )
 from approver_gui.flows.ceremony.page.reply_notes import NoteUpdate
-from approver_gui.flows.ceremony.returned_files import AddedReply
+from approver_gui.flows.ceremony.reply_delivery import AddedReply
 from approver_gui.tokens.findings import VERDICT_LABELS
 from approver_gui.ui.controls.layouts import vbox
 from approver_gui.ui.controls.tables import Column, Table, check_column, verdict_column
@@ -167,7 +167,7 @@ class EventTable(QWidget):
                 lambda event: event.verdict,
             ),
             check_column(lambda event: event.check_id),
-            Column(tr("Event"), lambda event: translate(event.words)),
+            Column(tr("Event"), lambda event: translate(event.message)),
         )
         name = tr("Events")
         self.table = Table(columns, name, headings=False, fewest=ROWS_IN_FULL, wraps=True)

@@ -10,7 +10,7 @@ from PySide6.QtGui import QFont
 from PySide6.QtWidgets import QCheckBox, QWidget
 
 from approver_gui.errors import ApproverError
-from approver_gui.flows.approving.code_exchange import CodeHandOut, left_out_words
+from approver_gui.flows.approving.code_exchange import CodeHandOut, left_out_message
 from approver_gui.flows.approving.overview import overview
 from approver_gui.flows.approving.related_files import AttachedSheet
 from approver_gui.flows.ceremony.batch import Batch, BatchStatus, save_together
@@ -22,16 +22,16 @@ from approver_gui.flows.ceremony.operations.payload import PayloadSource, large_
 from approver_gui.flows.ceremony.operations.signatures import propose_name
 from approver_gui.flows.ceremony.output_files import receipt_name, require_unused
 from approver_gui.flows.ceremony.page.execution_steps import is_vetoed
-from approver_gui.flows.ceremony.page.headlines import veto_words
+from approver_gui.flows.ceremony.page.headlines import veto_message
 from approver_gui.flows.ceremony.rejections.objections import (
-    override_words,
+    override_message,
     rejected_by,
-    token_only_words,
+    token_only_message,
 )
 from approver_gui.flows.ceremony.sheets import (
     CopiedToken,
     attached_files,
-    excused_words,
+    excused_message,
     pack_tokens,
     token_words,
 )
@@ -44,7 +44,7 @@ from approver_gui.flows.gate.objections import (
     Kind,
     Remedy,
     messages_of,
-    rejection_words,
+    rejection_message,
 )
 from approver_gui.text import SHOWN_WORDS, Sentence, grouped_hex, say, to_pgp_words
 from approver_gui.tokens.codec import token_start
@@ -68,7 +68,7 @@ from approver_gui.ui.controls.widgets import (
     CheckBox,
     Label,
     button,
-    button_words,
+    safe_button_text,
     set_property,
 )
 from approver_gui.ui.controls.worker import Timer
@@ -188,20 +188,20 @@ def _objection_panels(ceremonies: Sequence[Ceremony], *, with_titles: bool) -> l
     panels: list[tuple[str, str, Sentence, str]] = []  # mark, title, message and check ID
     for ceremony in ceremonies:
         title = translate(ceremony.operation.title()) if with_titles else ""
-        sentences = [rejection_words(file) for file in ceremony.verified_rejections]
+        sentences = [rejection_message(file) for file in ceremony.verified_rejections]
         if ceremony.override_reason is not None:
-            sentences.append(override_words(ceremony.override_reason))
+            sentences.append(override_message(ceremony.override_reason))
         panels += [("stop", title, message, "M28") for message in sentences]
     if names := sorted({name for ceremony in ceremonies for name in ceremony.unexcused}):
         titles = (translate(c.operation.title()) for c in ceremonies if c.unexcused)
         title = ", ".join(titles) if with_titles else ""
-        panels.append(("doubt", title, token_only_words(names), "M24"))
+        panels.append(("doubt", title, token_only_message(names), "M24"))
     if names := sorted({name for ceremony in ceremonies for name in ceremony.excused}):
-        panels.append(("note", "", excused_words(names), "M24"))
+        panels.append(("note", "", excused_message(names), "M24"))
     # The outcome of a single ceremony already says how to continue.
     if vetoed := [c for c in ceremonies if is_vetoed(c) and (c.is_live or with_titles)]:
         has_token = all(ceremony.is_live for ceremony in vetoed)
-        panels.append(("note", "", veto_words(rejected_by(vetoed), has_token=has_token), ""))
+        panels.append(("note", "", veto_message(rejected_by(vetoed), has_token=has_token), ""))
     # The tokens of a transaction repeat a rejection.
     unique = {(mark, title, translate(text)): check for mark, title, text, check in panels}
     return [MessagePanel(*panel).link_checks([check]) for panel, check in unique.items()]
@@ -262,7 +262,7 @@ def ask_to_cancel(parent: QWidget, *, is_batch: bool) -> bool:
 def ask_to_remove(parent: QWidget, unsaved: int, *, is_batch: bool) -> bool:
     """Ask whether to remove a ceremony or batch that has unsaved signatures."""
     question = tr("Remove from list without saving the signature?")
-    kept = tr(
+    note = tr(
         "This signature has not been saved yet. It will be kept so that you can save it later."
     )
     if is_batch:
@@ -270,8 +270,8 @@ def ask_to_remove(parent: QWidget, unsaved: int, *, is_batch: bool) -> bool:
         template = tr(
             "Unsaved signatures: {count}. They will be kept so that you can save them later."
         )
-        kept = template.format(count=unsaved)
-    return ask_to_discard(parent, question, kept, tr("Remove"))
+        note = template.format(count=unsaved)
+    return ask_to_discard(parent, question, note, tr("Remove"))
 
 
 # --- Copying to a drive ---
@@ -344,7 +344,7 @@ class CopyDialog(TaskDialog):
 
     def refresh(self) -> None:
         folder = self.folder()
-        name = button_words(folder.name or str(folder)) if folder else ""
+        name = safe_button_text(folder.name or str(folder)) if folder else ""
         self.primary.setText(self._button_text(name))
         super().refresh()
 
@@ -356,8 +356,8 @@ class CopyDialog(TaskDialog):
         """
         drive = folder.parent.name or str(folder.parent)
         advice = tr("Take {drive} to the approvers.").format(drive=drive)
-        self.go_on()
-        self.result_panel.tell(f"{translate(message)} {advice}")
+        self.finish_step()
+        self.result_panel.show_or_hide(f"{translate(message)} {advice}")
         self.result_panel.setFocus()
         self.cancel.setText(tr("Close"))
         set_property(self.cancel, "role", "primary")
@@ -423,20 +423,20 @@ class SendCodeDialog(TaskDialog):
         try:
             codes = self._pack(self.payload.isChecked())
         except ApproverError as error:
-            self.trouble.show_trouble(error)
+            self.message_bar.show_error(error)
             return
         if self._is_payload_known and not self.payload.isChecked():
             text = tr(
                 "Approvers who reviewed the operation already have the payload."
                 " Include it for anyone who did not."
             )
-            self.left_out.tell(text, "note")
+            self.left_out.show_or_hide(text, "note")
         else:
-            warning = left_out_words(codes.left_out) if codes.left_out else None
-            self.left_out.tell(translate(warning), "doubt")
+            warning = left_out_message(codes.left_out) if codes.left_out else None
+            self.left_out.show_or_hide(translate(warning), "doubt")
         self.code.show_content(codes.parcel)
 
-    def act(self) -> None:
+    def submit(self) -> None:
         self.succeed()
 
 
@@ -466,15 +466,15 @@ class ShowCodeDialog(SendCodeDialog):
         _show_words(self.words, ceremonies)
         self.left = Label(role="strong")
         self.body.insertWidget(0, self.left)
-        Timer(self, TICK_MS, self.look).start()
-        self.look()
+        Timer(self, TICK_MS, self.update_codes).start()
+        self.update_codes()
 
     def _pack_live(self, with_payloads: bool) -> CodeHandOut:
         if not self._live:
             return CodeHandOut(b"")
         return pack_tokens(self._live, with_payloads=with_payloads)
 
-    def look(self) -> None:
+    def update_codes(self) -> None:
         """Update the remaining time and remove the QR codes of expired tokens."""
         now = self._context.clock()
         for over in [ceremony.id for ceremony in self._live if ceremony.deadline.at <= now]:
@@ -483,10 +483,10 @@ class ShowCodeDialog(SendCodeDialog):
             left = min(ceremony.deadline.at for ceremony in self._live) - now
             self.left.show_text(tr("{time} left").format(time=format_countdown(left)))
 
-    def end(self, ident: str) -> None:
+    def end(self, ceremony_id: str) -> None:
         """Remove the QR code of a token that can no longer be used."""
-        if any(ceremony.id == ident for ceremony in self._live):
-            self._live = _usable_without(ident, self._live)
+        if any(ceremony.id == ceremony_id for ceremony in self._live):
+            self._live = _usable_without(ceremony_id, self._live)
             self._draw()
         if not self._live:
             self.left.show_text(tr("The token is no longer valid. Request a new one."))
@@ -546,18 +546,18 @@ class HandOutDialog(CopyDialog):
     def missing_input(self) -> str:
         return super().missing_input() if self._live else tr("Request a new token.")
 
-    def end(self, ident: str) -> None:
-        if any(ceremony.id == ident for ceremony in self._live):
-            self._live = _usable_without(ident, self._live)
+    def end(self, ceremony_id: str) -> None:
+        if any(ceremony.id == ceremony_id for ceremony in self._live):
+            self._live = _usable_without(ceremony_id, self._live)
         if not self._live:
             self.question.show_text(tr("The token is no longer valid. Do not send it."))
             self.cancel.setText(tr("Close"))
             self.refresh()
 
-    def act(self) -> None:
+    def submit(self) -> None:
         def copied(tokens: Sequence[CopiedToken]) -> None:
             folder = tokens[0].path.parent
-            message = tokens[0].words()
+            message = tokens[0].message()
             if len(tokens) > 1:
                 message = say("Tokens copied to {folder}, read back and compared: {count}.")
                 message = message.format(folder=str(folder), count=len(tokens))
@@ -628,7 +628,7 @@ class SaveBatchDialog(CopyDialog):
         artefact = receipt.forms.artefact if receipt and receipt.forms else b""
         return propose_name(name, self.output.form(), artefact=artefact)
 
-    def act(self) -> None:
+    def submit(self) -> None:
         """Save the signatures. Any error is reported next to the affected file."""
         context = self._context
         executions = [
@@ -642,7 +642,9 @@ class SaveBatchDialog(CopyDialog):
 
         def job() -> Batch:
             require_unused(folder, names)
-            return save_together(*args, journal=context.journal, made=context.signature_store)
+            return save_together(
+                *args, journal=context.journal, signature_store=context.signature_store
+            )
 
         def saved(after: Batch) -> None:
             self.succeed()

@@ -31,7 +31,7 @@ from approver_gui.ui.controls.panels import MessageBar, MessagePanel
 from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.widgets import button
 from approver_gui.ui.controls.worker import Timer, Worker
-from approver_gui.ui.coordinator.context import LOOK_MS, CoordinatorContext, alert_user
+from approver_gui.ui.coordinator.context import POLL_MS, CoordinatorContext, alert_user
 
 _READ_ALL_MS = 50_000  # A late rejection must appear within a minute.
 
@@ -41,7 +41,7 @@ class CloseWarningDialog(TaskDialog):
 
     def __init__(self, late: LateRejection, parent: QWidget) -> None:
         super().__init__(tr("Close this warning?"), tr("Close warning"), parent)
-        self.note(translate(late.words()))
+        self.note(translate(late.message()))
         self.note(tr("Reports will still show the rejection, together with your reason."))
         self.reason = QLineEdit(maxLength=MAX_REASON_CHARACTERS)
         self.unsaved_fields = (self.reason,)
@@ -73,15 +73,15 @@ class LateRejectionBanner(QWidget):
         self._errors: dict[str, ApproverError] = {}  # by cause
         self.rejections: tuple[LateRejection, ...] = ()  # including the closed ones
         self.close_warning = button(tr("Close warning..."), self._ask_reason)
-        self.panel = MessagePanel("stop", acts=[self.close_warning])
-        self.trouble = MessageBar()
-        vbox(self, self.panel, self.trouble, margin=(24, 8, 24, 0))
-        self.trouble.shown_changed.connect(self._render)
+        self.panel = MessagePanel("stop", buttons=[self.close_warning])
+        self.message_bar = MessageBar()
+        vbox(self, self.panel, self.message_bar, margin=(24, 8, 24, 0))
+        self.message_bar.shown_changed.connect(self._render)
         self._render()
-        self._polling = Timer(self, LOOK_MS, self._poll)  # from the first look
-        Timer(self, _READ_ALL_MS, self.look).start()
+        self._polling = Timer(self, POLL_MS, self._poll)  # from the first look
+        Timer(self, _READ_ALL_MS, self.scan).start()
 
-    def look(self) -> None:
+    def scan(self) -> None:
         """Read all folders and the journal, after any reading that is in progress."""
         self._is_due = True
         self._polling.turn(on=True)
@@ -96,7 +96,7 @@ class LateRejectionBanner(QWidget):
             self._silent -= {awaited, *awaited.parents} - before
         for folder in sorted(before ^ self._silent):
             error = SilentFolderError(folder) if folder in self._silent else None
-            self.trouble.add_trouble(error, cause=str(folder))
+            self.message_bar.add_error(error, cause=str(folder))
 
     def _poll(self) -> None:
         if not self._is_looking:
@@ -119,7 +119,9 @@ class LateRejectionBanner(QWidget):
         if not has_unchecked:
             self._read()
             return
-        load = (lambda: state.roster) if isinstance(state, LoggedIn) else context.keeper.load
+        load = (
+            (lambda: state.roster) if isinstance(state, LoggedIn) else context.roster_file.load
+        )
         # The roster and the rejection store belong to the session's thread.
         context.worker.run(partial(self._folders.record, load), self._read, self._fail)
 
@@ -134,14 +136,14 @@ class LateRejectionBanner(QWidget):
         self._is_looking, before = False, self._errors
         self._errors = errors
         for cause in sorted(before.keys() ^ errors.keys()):
-            self.trouble.add_trouble(errors.get(cause), cause=cause)
+            self.message_bar.add_error(errors.get(cause), cause=cause)
         if late != self.rejections:
             known = self._open()
             self.rejections = late
             self._render()
             self.changed.emit()
             if self._open().keys() - known.keys():
-                alert_user(self, self.panel.words.text())
+                alert_user(self, self.panel.message_label.text())
                 self._send_to_executor()
         if self._is_due:
             self._poll()
@@ -154,7 +156,7 @@ class LateRejectionBanner(QWidget):
                 lambda flow: (
                     isinstance(flow.session.state, LoggedIn) and flow.refresh_rejections()
                 ),
-                failed=self.trouble.add_trouble,
+                failed=self.message_bar.add_error,
             )
 
     def _open(self) -> dict[tuple[str, str], list[LateRejection]]:
@@ -176,11 +178,11 @@ class LateRejectionBanner(QWidget):
         text = ""
         if groups:
             caption = translate(late_status(groups[-1]))
-            text = f"{translate(groups[-1][0].words())}\n{translate(LATE_ADVICE)}"
+            text = f"{translate(groups[-1][0].message())}\n{translate(LATE_ADVICE)}"
         if len(groups) > 1:
             caption = tr("{status} (1 of {total})").format(status=caption, total=len(groups))
-        self.panel.tell(text, caption=caption)
-        self.setVisible(bool(groups) or not self.trouble.isHidden())
+        self.panel.show_or_hide(text, caption=caption)
+        self.setVisible(bool(groups) or not self.message_bar.isHidden())
 
     def _ask_reason(self) -> None:
         group = [*self._open().values()][-1]
@@ -191,5 +193,5 @@ class LateRejectionBanner(QWidget):
             job = partial(close_late_rejections, journal, group, reason)
             self._context.worker.run(job, dialog.succeed, dialog.fail)
 
-        dialog.accepted.connect(self.look)
+        dialog.accepted.connect(self.scan)
         dialog.open_for(close)

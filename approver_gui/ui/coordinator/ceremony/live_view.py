@@ -20,7 +20,7 @@ from approver_gui.flows.ceremony.page.execution_steps import is_vetoed, signable
 from approver_gui.flows.ceremony.page.status import NextAction
 from approver_gui.flows.ceremony.rejections.objections import rejected_by
 from approver_gui.flows.ceremony.sheets import token_words
-from approver_gui.flows.gate.objections import rejection_words
+from approver_gui.flows.gate.objections import rejection_message
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, nested_sentences, say
 from approver_gui.tokens.codec import comparison_digest, token_start
@@ -32,12 +32,12 @@ from approver_gui.ui.controls.theme import mark, mark_colour, tr, translate, win
 from approver_gui.ui.controls.widgets import (
     Label,
     button,
-    button_words,
     plain_tip,
+    safe_button_text,
     set_accessible,
 )
 from approver_gui.ui.coordinator.ceremony.texts import (
-    approvals_of,
+    approval_summary,
     facts,
     missing,
     signing_details,
@@ -59,11 +59,11 @@ LEAST_PX, AROUND_PX = 160, 32
 """The execute button's minimum width and the padding of its label, in pixels."""
 
 
-def words_for(words: str, act: QPushButton, room: int) -> str:
+def fitted_label(text: str, push_button: QPushButton, room: int) -> str:
     """Return a button label that fits ``room`` pixels, elided in the middle if needed."""
-    metrics = act.fontMetrics()
+    metrics = push_button.fontMetrics()
     inside = room - scaled(AROUND_PX)
-    shown = metrics.elidedText(words, Qt.TextElideMode.ElideMiddle, inside)
+    shown = metrics.elidedText(text, Qt.TextElideMode.ElideMiddle, inside)
     return shown.replace("&", "&&")
 
 
@@ -73,19 +73,19 @@ class CeremonyButtons(Footer):
     def __init__(self, clock: QWidget, more: MoreMenu) -> None:
         super().__init__()
         self.missing = Label(role="muted")
-        self.act = button("")
-        self.act.setMinimumWidth(scaled(LEAST_PX))
-        self._words = ""
-        parts = (clock, self.missing, more, self.act)
+        self.main_button = button("")
+        self.main_button.setMinimumWidth(scaled(LEAST_PX))
+        self._text = ""
+        parts = (clock, self.missing, more, self.main_button)
         self.lines.addLayout(FlowLayout(*parts, apart=3, spacing=12))
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)
-        self._fit_words()
+        self._fit_label()
 
-    def _fit_words(self) -> None:
+    def _fit_label(self) -> None:
         width = self.width() - 2 * self.lines.contentsMargins().left()
-        self.act.setText(words_for(self._words, self.act, width))
+        self.main_button.setText(fitted_label(self._text, self.main_button, width))
 
     def show_ceremony(
         self, ceremony: Ceremony, session: CoordinatorState | None, *, is_acting: bool
@@ -94,16 +94,16 @@ class CeremonyButtons(Footer):
         label = translate(
             with_key_label(ceremony.operation.button(), ceremony.operation, session)
         )
-        self._words = window_text(label)
+        self._text = window_text(label)
         if isinstance(ceremony.operation, SignPayload):  # the screen's title names the file
             key = ceremony.operation.key
-            self._words = window_text(tr("Sign with {key}").format(key=key.label or key.short))
-        self._fit_words()
-        self.act.setToolTip(plain_tip(window_text(label)))
-        self.act.setEnabled(is_ready and not is_acting)
+            self._text = window_text(tr("Sign with {key}").format(key=key.label or key.short))
+        self._fit_label()
+        self.main_button.setToolTip(plain_tip(window_text(label)))
+        self.main_button.setEnabled(is_ready and not is_acting)
         note = tr("Waiting for a response...") if is_acting else translate(missing(ceremony))
-        self.missing.tell(note if is_acting else "")
-        set_accessible(self.act, label, note)
+        self.missing.show_or_hide(note if is_acting else "")
+        set_accessible(self.main_button, label, note)
         self.waiting.setVisible(is_acting)
 
 
@@ -123,27 +123,29 @@ class ExecutableView(LiveView):
     def __init__(self, *parts: QWidget) -> None:
         super().__init__(DropBox())
         self.bar = CeremonyButtons(self.clock, self.more)
-        self.act = self.bar.act
-        self._next_actions[self.act] = NextAction.EXECUTE
+        self.main_button = self.bar.main_button
+        self._next_actions[self.main_button] = NextAction.EXECUTE
         self.lay_out(parts, self.bar)
 
 
 class CeremonyView(ExecutableView):
     """The screen of a live ceremony."""
 
-    def show_scene(self, ceremony: Ceremony, scene: CeremonyViewState, now: datetime) -> None:
+    def show_state(
+        self, ceremony: Ceremony, view_state: CeremonyViewState, now: datetime
+    ) -> None:
         is_ready = isinstance(ceremony.stage, ReadyToExecute)
-        self.show_execution(ceremony, scene.content)
+        self.show_execution(ceremony, view_state.content)
         self.steps.show_step(
             CeremonyStep.SIGN if is_ready else CeremonyStep.COLLECT,
-            is_reviewed=scene.reviewed is not None,
+            is_reviewed=view_state.reviewed is not None,
             signs=isinstance(ceremony.operation, SignPayload),
         )
         self.headline.setAccessibleDescription(in_line(facts(ceremony.operation)))
         self.segments.show_count(len(ceremony.tally.votes), ceremony.tally.needed)
         _show_comparison(self.phrase, ceremony)
-        self.bar.show_ceremony(ceremony, self.session, is_acting=scene.is_acting)
-        self.show_around(scene, lacks_replies=not is_ready or is_vetoed(ceremony))
+        self.bar.show_ceremony(ceremony, self.session, is_acting=view_state.is_acting)
+        self.show_around(view_state, lacks_replies=not is_ready or is_vetoed(ceremony))
         self.show_time(ceremony, now)
 
     def show_time(self, ceremony: Ceremony, now: datetime) -> None:
@@ -170,9 +172,9 @@ class BatchBar(Footer):
         self.again = button("")
         self.save = button("")
         self.stop = button(tr("Stop batch"))
-        self.act = button("")
+        self.main_button = button("")
         ending = (self.new_button, self.again, self.save)
-        right = (self.missing, more, *ending, self.stop, self.act)
+        right = (self.missing, more, *ending, self.stop, self.main_button)
         self.lines.addLayout(FlowLayout(clock, *right, apart=len(right), spacing=12))
 
     def show_overview(self, status: BatchStatus, state: CeremonyViewState) -> None:
@@ -185,10 +187,12 @@ class BatchBar(Footer):
         self.waiting.setVisible(is_acting)
         self.waiting.setRange(0, 0 if asked is None else len(status.file_statuses))
         self.waiting.setValue(asked or 0)
-        self.act.setVisible(live > 0)
-        self.act.setEnabled(ready > 0 and not is_acting)
+        self.main_button.setVisible(live > 0)
+        self.main_button.setEnabled(ready > 0 and not is_acting)
         label = tr("Sign 1 file now") if ready == 1 else tr("Sign {count} files now")
-        self.act.setText(label.format(count=ready) if ready else tr("Sign the files now"))
+        self.main_button.setText(
+            label.format(count=ready) if ready else tr("Sign the files now")
+        )
         self.stop.setVisible(is_acting)
         self.save.setVisible(unsaved > 0 and not is_acting)
         label = tr("Save the signature...")
@@ -208,14 +212,14 @@ class BatchBar(Footer):
             note = tr("Waiting for a response...")
         elif live > ready:
             note = tr("Files without enough approvals: {count}").format(count=live - ready)
-        self.missing.tell(note if is_acting else "")
-        self.act.setAccessibleDescription(note)
+        self.missing.show_or_hide(note if is_acting else "")
+        self.main_button.setAccessibleDescription(note)
 
 
 def _retry_label(status: BatchStatus) -> str:
     names = [status.file_statuses[at].item.path.name for at in status.undone]
     if len(names) == 1:
-        return tr("Retry {file}").format(file=button_words(names[0], SHORT_NAME))
+        return tr("Retry {file}").format(file=safe_button_text(names[0], SHORT_NAME))
     return tr("Continue with {count} other files").format(count=len(names))
 
 
@@ -237,7 +241,7 @@ class BatchView(LiveView):
                 lambda entry: entry.item.operation.payload.name,
                 icon=lambda entry: mark(self._status(entry)[1]),
             ),
-            Column(tr("Approvals"), lambda entry: translate(approvals_of(entry))),
+            Column(tr("Approvals"), lambda entry: translate(approval_summary(entry))),
             Column(
                 tr("Status"),
                 lambda entry: translate(self._status(entry)[0]),
@@ -250,7 +254,7 @@ class BatchView(LiveView):
         text = tr("Open a row to see its approvals and why a signed file was not counted.")
         self.bar = BatchBar(self.clock, self.more, self.new)
         self._next_actions |= {
-            self.bar.act: NextAction.EXECUTE,
+            self.bar.main_button: NextAction.EXECUTE,
             self.bar.again: NextAction.NEW_TOKEN,
             self.bar.save: NextAction.SAVE_RESULT,
             self.bar.new_button: NextAction.NEW_OPERATION,
@@ -265,13 +269,13 @@ class BatchView(LiveView):
         if late:
             return late_status(late), late_verdict(late)
         if isinstance(ceremony := file.execution, Ceremony) and any(
-            rejection_words(it) in nested_sentences(file.words)
+            rejection_message(it) in nested_sentences(file.message)
             for it in ceremony.verified_rejections
         ):  # A row would cut off the reason, which the page shows above the table.
             return say("Rejected by {names}").format(
                 names=rejected_by([ceremony])
             ), file.verdict
-        return file.words, file.verdict
+        return file.message, file.verdict
 
     def show_late(self, late: Sequence[LateRejection]) -> None:
         progress = self.headline.text()
@@ -282,9 +286,11 @@ class BatchView(LiveView):
         if late:
             self.headline.show_text(f"{self.headline.text()}. {progress}")
         if late_verdict(late) is Verdict.STOP and not self.bar.save.isHidden():
-            self.bar.missing.tell(tr("Includes a rejected file"))
+            self.bar.missing.show_or_hide(tr("Includes a rejected file"))
 
-    def show_scene(self, found: BatchStatus, scene: CeremonyViewState, now: datetime) -> None:
+    def show_state(
+        self, found: BatchStatus, view_state: CeremonyViewState, now: datetime
+    ) -> None:
         is_live = bool(found.live)
         first = found.file_statuses[0].item.operation
         count = len(found.file_statuses)
@@ -293,14 +299,14 @@ class BatchView(LiveView):
         self.facts.show_text(in_line(signing_details(first)))
         self.segments.show_count(found.signed + len(found.ready), count)
         step = CeremonyStep.COLLECT
-        status = "clock" if is_live or scene.is_acting else "doubt"
+        status = "clock" if is_live or view_state.is_acting else "doubt"
         if found.signed == count:
             step = CeremonyStep.RECEIPT
             status = "good"
         elif is_live and len(found.ready) == len(found.live):
             step = CeremonyStep.SIGN
         self.steps.show_step(
-            step, is_reviewed=scene.reviewed is not None, signs=True, mark=status
+            step, is_reviewed=view_state.reviewed is not None, signs=True, mark=status
         )
         if found.file_statuses != self.rows.rows:
             at = self.table.currentIndex().row()
@@ -310,17 +316,17 @@ class BatchView(LiveView):
             if at >= 0:
                 self.table.selectRow(at)
             self.table.verticalScrollBar().setValue(seen)
-        self.show_around(scene, lacks_replies=len(signable(found)) < len(found.live))
+        self.show_around(view_state, lacks_replies=len(signable(found)) < len(found.live))
         for widget in (self.box, self.clock.until):
             widget.setVisible(is_live)
         for action in (*self._send_actions, self.add_files, self.read_code, self.give_up):
             action.setVisible(is_live)
         # The words are not final until every token of the hand-over has been requested.
-        has_words = is_live and not (scene.is_acting and found.can_request)
+        has_words = is_live and not (view_state.is_acting and found.can_request)
         self.phrase.setVisible(has_words)
         if has_words:
             self.phrase.show_files(token_words(found.ceremonies))
-        self.bar.show_overview(found, scene)
+        self.bar.show_overview(found, view_state)
         self.show_time(found, now)
 
     def show_time(self, found: BatchStatus, now: datetime) -> None:

@@ -38,7 +38,7 @@ class CeremonyModel(QObject):
     failed = Signal()
     noticed = Signal(object)  # an error of background work, which replaces no other message
     reported = Signal(object, str)  # such an error and its cause; None when the cause has ended
-    said = Signal(str)  # for the status bar
+    status_changed = Signal(str)  # for the status bar
 
     def __init__(self, context: CoordinatorContext, page: QWidget) -> None:
         super().__init__(page)
@@ -62,11 +62,11 @@ class CeremonyModel(QObject):
         self.set(self.context.sent_files.follow(state))
 
     def fail(self, error: ApproverError) -> None:
-        self.set(replace(self.state, acting="", trouble=error))
+        self.set(replace(self.state, acting="", error=error))
         self.failed.emit()
 
     def clear_error(self) -> None:
-        self.set(replace(self.state, trouble=None))
+        self.set(replace(self.state, error=None))
 
     def run(self, step: Callable[[CoordinatorFlow], object]) -> None:
         """Clear the previous step's error, and run a step in the background."""
@@ -74,7 +74,7 @@ class CeremonyModel(QObject):
         self.context.do(step, failed=self.fail)
 
     def log_success(self, item_id: str, message: Sentence) -> None:
-        log = self.state.event_log(item_id).tell(self.context.clock(), Verdict.GOOD, message)
+        log = self.state.event_log(item_id).add(self.context.clock(), Verdict.GOOD, message)
         self.set(self.state.with_event_log(item_id, log))
 
     def add_events(self, item_id: str, events: NewEvents) -> None:

@@ -48,9 +48,9 @@ from approver_gui.ui.controls.widgets import (
     Icon,
     Label,
     button,
-    button_words,
     copy_text,
     plain_tip,
+    safe_button_text,
     set_property,
     text_view,
 )
@@ -157,7 +157,7 @@ class EndedView(ScrolledView):
 
     def show_hand_over(self, op_id: str, state: HandOverState) -> None:
         super().show_hand_over(op_id, state)
-        self._drive = button_words(state.receipt_drive, DRIVE_CHARACTERS)
+        self._drive = safe_button_text(state.receipt_drive, DRIVE_CHARACTERS)
         self.save_here.setText(tr("Save to {drive}").format(drive=self._drive))
 
     def show_late(self, late: Sequence[LateRejection]) -> None:
@@ -178,22 +178,22 @@ class EndedView(ScrolledView):
         )
         self.notice.show_status("file", tr("Not saved yet") if is_unsaved else text)
         self.notice.setToolTip(plain_tip(window_text(str(path or ""))))
-        set_property(self.notice.words, "role", "strong" if is_unsaved else "muted")
+        set_property(self.notice.message_label, "role", "strong" if is_unsaved else "muted")
 
     def _show_approvers(self, ceremonies: Sequence[Ceremony]) -> None:
         """Name the approvers. For an unused token, only the technical details do."""
         votes = (vote for ceremony in ceremonies for vote in ceremony.tally.votes)
         names = ", ".join(dict.fromkeys(vote.voter.username for vote in votes))
         if not names:
-            self.by.tell("")
-            self.record.tell(tr("No approvals were received.") if ceremonies else "")
+            self.by.show_or_hide("")
+            self.record.show_or_hide(tr("No approvals were received.") if ceremonies else "")
             return
         is_unused = any(isinstance(ceremony.stage, TokenUnusable) for ceremony in ceremonies)
-        self.by.tell("" if is_unused else tr("Approved by {names}").format(names=names))
+        self.by.show_or_hide("" if is_unused else tr("Approved by {names}").format(names=names))
         first = ceremonies[0]
         template = tr("Verified approvals from {names}. Requested by {requester} at {time}.")
         time = time_and_zone(first.requested_at)
-        self.record.tell(
+        self.record.show_or_hide(
             template.format(names=names, requester=first.requester.username, time=time)
         )
 
@@ -285,10 +285,10 @@ class OutcomeView(EndedView):
         self._draw_footer(execution, is_logged_in=is_logged_in, is_request_open=is_request_open)
         if is_replaced:
             self.again.hide()
-            self.advice.tell("")
+            self.advice.show_or_hide("")
         if saved_path and self._is_numbered_crl(execution, saved_path):
             advice = tr("Publish the CRL under its old name, which is the one in its URL.")
-            self.advice.tell(advice)
+            self.advice.show_or_hide(advice)
 
     def _is_numbered_crl(self, execution: Execution, path: Path) -> bool:
         forms = self._receipt.forms if self._receipt else None
@@ -318,9 +318,9 @@ class OutcomeView(EndedView):
         self._mark.draw(kind)
         why = translate(ended.why)
         detail = outcome_detail(execution)
-        self.panel.tell(detail, "note" if kind == "good" else kind)
-        self.explanation.tell("" if detail == why else why)
-        self.panel.setAccessibleName(translate(ended.words))
+        self.panel.show_or_hide(detail, "note" if kind == "good" else kind)
+        self.explanation.show_or_hide("" if detail == why else why)
+        self.panel.setAccessibleName(translate(ended.message))
         receipt = stage.receipt if isinstance(stage, Executed) else None
         for part in (self.signature, self.copy, self.form.menuAction()):
             part.setVisible(bool(receipt and receipt.forms))
@@ -378,7 +378,7 @@ class OutcomeView(EndedView):
                 )
         elif may_ask_again and had_approvals and not needs_explanation(stage):
             advice = tr("All approvals must be given again for a new token.")
-        self.advice.tell(advice)
+        self.advice.show_or_hide(advice)
         self.receipt.setVisible(receipt_of(execution) is not None)
         self.receipt_code.setVisible(self.receipt.isVisible())
         self.new_button.setVisible(is_logged_in)

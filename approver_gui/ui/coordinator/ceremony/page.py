@@ -23,7 +23,7 @@ from approver_gui.flows.ceremony.page.headlines import headline
 from approver_gui.flows.ceremony.page.importing import File
 from approver_gui.flows.ceremony.page.state import CeremonyPageState, RequestRow
 from approver_gui.flows.ceremony.page.status import PageStatus
-from approver_gui.flows.files import media
+from approver_gui.flows.user_files import media
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import say
 from approver_gui.ui.controls.dialogs import ask_folder
@@ -83,7 +83,7 @@ class CeremonyPage(FileDropPage):
         context: CoordinatorContext,
         list_media: Callable[[], tuple[Path, ...]] = media,
         *,
-        looks_now: bool = True,
+        scans_now: bool = True,
     ) -> None:
         super().__init__()
         self._context = context
@@ -101,7 +101,7 @@ class CeremonyPage(FileDropPage):
             model, self.collecting, self.review, self.files, self.hand_over
         )
         self.saver = ResultSaver(model, self.watch)
-        self.trouble = MessageBar()
+        self.message_bar = MessageBar()
         self._above = QWidget()
         self.late = LateRejectionBanner(context, list_media)
         self.withdrawals = WithdrawalBanner(context, list_media)
@@ -111,7 +111,7 @@ class CeremonyPage(FileDropPage):
         self._shown: tuple[PageStatus, object] | None = None
         self._cancelled_until: datetime | None = None  # when the next cancelled token expires
         self._views = PageStack(self._empty)
-        vbox(self._above, self.trouble, margin=(24, 16, 24, 0))
+        vbox(self._above, self.message_bar, margin=(24, 16, 24, 0))
         shown = widget_of(vbox(None, self._above, self._views, spacing=0, grows=1))
         both = TurningSplitter(
             self.ceremony_list, shown, widths=WIDTHS, heights=HEIGHTS, wide=BOTH_PX, moves=False
@@ -123,18 +123,18 @@ class CeremonyPage(FileDropPage):
         self._connect()
         self._render()
         self.requests.follow(context.state)
-        if looks_now:
-            self.late.look()
+        if scans_now:
+            self.late.scan()
 
     def _connect(self) -> None:
         self._context.state_changed.connect(self._on_session)
         self._model.changed.connect(self._on_changed)
-        self._model.failed.connect(self.trouble.setFocus)
-        self._model.noticed.connect(self.trouble.add_trouble)
-        self._model.reported.connect(self.trouble.add_trouble)
-        self.trouble.shown_changed.connect(self._above.setVisible)
+        self._model.failed.connect(self.message_bar.setFocus)
+        self._model.noticed.connect(self.message_bar.add_error)
+        self._model.reported.connect(self.message_bar.add_error)
+        self.message_bar.shown_changed.connect(self._above.setVisible)
         self.late.changed.connect(self._render)
-        self._model.said.connect(self.said)
+        self._model.status_changed.connect(self.status_changed)
         self._model.contents.decoded.connect(self._render)
         self.ceremony_list.chosen.connect(self.show_ceremony)
         self.watch.looked.connect(self._render_watched)
@@ -153,15 +153,18 @@ class CeremonyPage(FileDropPage):
         paste.setContext(Qt.ShortcutContext.WindowShortcut)
 
     @property
-    def board(self) -> CeremonyPageState:
+    def page_state(self) -> CeremonyPageState:
         return self._model.state
 
-    def show_ceremony(self, ident: str) -> None:
+    def show_ceremony(self, ceremony_id: str) -> None:
         """Show the ceremony, direct operation, batch or request with the given ID."""
-        if any(item.id == ident for item in (*self.board.all_executions, *self.board.batches)):
-            self._model.set(replace(self.board.selecting(ident), trouble=None))
+        if any(
+            item.id == ceremony_id
+            for item in (*self.page_state.all_executions, *self.page_state.batches)
+        ):
+            self._model.set(replace(self.page_state.selecting(ceremony_id), error=None))
         else:
-            self.review.select(ident)
+            self.review.select(ceremony_id)
 
     def take_files(self, files: Sequence[Path | File]) -> None:
         self.replies.take_files(files)
@@ -169,7 +172,8 @@ class CeremonyPage(FileDropPage):
     def unsaved(self) -> int:
         """Return the number of results that have not been saved."""
         return sum(
-            self.board.is_unsaved(execution.id) for execution in self.board.all_executions
+            self.page_state.is_unsaved(execution.id)
+            for execution in self.page_state.all_executions
         )
 
     # --- The views, which are created when they are first needed ---
@@ -188,7 +192,7 @@ class CeremonyPage(FileDropPage):
         view.file_chosen.connect(self.review.select_file)
         self._add_view(
             view,
-            (view.act, self.review.request_selected),
+            (view.main_button, self.review.request_selected),
             (view.show_code, self.review.show_code),
             (view.give_up, self.review.withdraw),
         )
@@ -199,7 +203,7 @@ class CeremonyPage(FileDropPage):
         view = CeremonyView()
         self._add_view(
             view,
-            (view.act, self.execution.execute),
+            (view.main_button, self.execution.execute),
             (view.show_code, self.collecting.show_code),
             (view.read_aloud, self.collecting.read_aloud),
             (view.give_up, self.collecting.cancel),
@@ -227,7 +231,7 @@ class CeremonyPage(FileDropPage):
             view,
             (view.show_code, self.collecting.show_code),
             (view.give_up, self.collecting.cancel),
-            (view.bar.act, self.execution.execute_batch),
+            (view.bar.main_button, self.execution.execute_batch),
             (view.bar.stop, self.execution.batches.stop),
             (view.bar.again, self.execution.batches.retry),
             (view.bar.save, self.saver.save_batch),
@@ -242,7 +246,7 @@ class CeremonyPage(FileDropPage):
         view = TransactionView()
         self._add_view(
             view,
-            (view.act, self.execution.execute_batch),
+            (view.main_button, self.execution.execute_batch),
             (view.show_code, self.collecting.show_code),
             (view.read_aloud, self.collecting.read_aloud),
             (view.give_up, self.collecting.cancel),
@@ -304,13 +308,13 @@ class CeremonyPage(FileDropPage):
     # --- Events ---
 
     def _on_session(self, state: CoordinatorState) -> None:
-        before = self.board
+        before = self.page_state
         self.requests.refresh()
         self.requests.follow(state)
         self.collecting.report_changes(before)
 
     def _on_changed(self, before: CeremonyPageState) -> None:
-        state = self.board
+        state = self.page_state
         is_running = state.chosen in before.stepping & state.stepping
         if is_running and state.chosen == before.chosen and not state.has_files:
             self._redraw.turn(on=True)  # Redrawing takes longer than one step of a transaction.
@@ -318,13 +322,13 @@ class CeremonyPage(FileDropPage):
             self._render()
 
     def _on_executed(self, ceremony: Ceremony) -> None:
-        self.said.emit(translate(headline(ceremony)))
+        self.status_changed.emit(translate(headline(ceremony)))
         self.outcome.headline.begin()
 
     def _on_batch_ended(self, batch_id: str) -> None:
         view = self._views.currentWidget()
-        if batch_id == self.board.chosen and isinstance(view, ScrolledView):
-            self.said.emit(view.headline.text())
+        if batch_id == self.page_state.chosen and isinstance(view, ScrolledView):
+            self.status_changed.emit(view.headline.text())
             view.headline.begin()
 
     def _ask_watched_folder(self) -> None:
@@ -341,13 +345,13 @@ class CeremonyPage(FileDropPage):
 
     def tick(self) -> None:
         now = self._context.clock()
-        ceremony = self.board.ceremony
-        batch = self.board.batch
+        ceremony = self.page_state.ceremony
+        batch = self.page_state.batch
         if ceremony and ceremony.is_live:
             self.view.show_time(ceremony, now)
         elif batch:
             view = self.transaction_view if batch.transaction else self.batch_view
-            view.show_time(overview(batch, self.board.all_executions), now)
+            view.show_time(overview(batch, self.page_state.all_executions), now)
         self._show_list()
         self.collecting.expire_tokens(now)
         if self._cancelled_until and now >= self._cancelled_until:
@@ -356,10 +360,10 @@ class CeremonyPage(FileDropPage):
     # --- Rendering ---
 
     def _render(self) -> None:
-        state = self.board
+        state = self.page_state
         now = self._context.clock()
         self._redraw.turn(on=False)
-        self.trouble.show_trouble(state.trouble)
+        self.message_bar.show_error(state.error)
         self._show_list()
         self.hand_over.follow()
         self.files.follow()
@@ -368,7 +372,7 @@ class CeremonyPage(FileDropPage):
         deadlines = (it.deadline.at for it in cancelled if now < it.deadline.at)
         self._cancelled_until = min(deadlines, default=None)
         self._clock.turn(on=bool(state.live or self._cancelled_until))
-        execution = state.deed
+        execution = state.execution
         batch = state.batch
         view: QWidget = self._empty
         if group := self.requests.selected:
@@ -382,10 +386,10 @@ class CeremonyPage(FileDropPage):
             else:
                 batch_view = self.batch_view
             view = self._with_hand_over(batch_view)
-            batch_view.show_scene(status, self.collecting.view_state(), now)
+            batch_view.show_state(status, self.collecting.view_state(), now)
         elif isinstance(execution, Ceremony) and execution.is_live:
             view = self._with_hand_over(self.view)
-            self.view.show_scene(execution, self.collecting.view_state(), now)
+            self.view.show_state(execution, self.collecting.view_state(), now)
         elif execution:
             view = self._with_hand_over(self.outcome)
             self.ending.show(self.outcome, execution)
@@ -405,7 +409,7 @@ class CeremonyPage(FileDropPage):
     def _show_list(self) -> None:
         has_room = self.width() >= scaled(_ALWAYS_LISTED_PX)
         self.ceremony_list.show_executions(
-            self.board, self._context.clock(), self.late.rejections, has_room=has_room
+            self.page_state, self._context.clock(), self.late.rejections, has_room=has_room
         )
 
     def _show_status(self, view: ScrolledView) -> None:
@@ -416,7 +420,7 @@ class CeremonyPage(FileDropPage):
         view.show_status(page_status)
         view.withdraw.setVisible(self.requests.of_ended_tokens() is not None)
         view.view_review.setVisible(view.withdraw.isVisible())
-        shown = {execution.id for execution in self.board.shown}
+        shown = {execution.id for execution in self.page_state.shown}
         late = [it for it in self.late.rejections if it.ceremony in shown]
         view.explain_late([it for it in late if it not in self.late.shown])
         view.show_late(late)
@@ -426,10 +430,12 @@ class CeremonyPage(FileDropPage):
             view.box.show_watched(WatchedFolderState(self.watch.watch, self.watch.media))
 
     def _announce_problems(self, status: PageStatus) -> None:
-        known = {problem.words for problem in self._shown[0].problems} if self._shown else set()
-        new = [problem for problem in status.problems if problem.words not in known]
+        known = (
+            {problem.message for problem in self._shown[0].problems} if self._shown else set()
+        )
+        new = [problem for problem in status.problems if problem.message not in known]
         for problem in new[:MAX_PROBLEMS]:
-            announce(self, translate(problem.words))
+            announce(self, translate(problem.message))
 
     def _render_watched(self) -> None:
         self.late.show_silent(self.watch.silent)
@@ -442,7 +448,9 @@ class CeremonyPage(FileDropPage):
     def _with_hand_over(self, view: ScrolledView) -> ScrolledView:
         """Give a view the session and the place of the selection's files, and return it."""
         view.session = self._context.state
-        view.show_hand_over(self.board.operation_id(self.board.chosen), self.hand_over.state())
+        view.show_hand_over(
+            self.page_state.operation_id(self.page_state.chosen), self.hand_over.state()
+        )
         return view
 
 
@@ -460,17 +468,17 @@ class CeremonyList(EdgeFrame):
 
     def show_executions(
         self,
-        board: CeremonyPageState,
+        page_state: CeremonyPageState,
         now: datetime,
         late: Sequence[LateRejection],
         *,
         has_room: bool,
     ) -> None:
         """Update the list. Without room, it is hidden if its only row is shown in full."""
-        rows = board.rows()
+        rows = page_state.rows()
         row_ids = tuple(rows)
-        chosen = board.selected_row()
-        self.setVisible(len(rows) > (0 if has_room else 1) or chosen != board.chosen)
+        chosen = page_state.selected_row()
+        self.setVisible(len(rows) > (0 if has_room else 1) or chosen != page_state.chosen)
         if row_ids != self._row_ids:
             self._row_ids = row_ids
             self.list.clear()
@@ -481,9 +489,9 @@ class CeremonyList(EdgeFrame):
                 status = row.status
                 verdict = row.verdict
             else:
-                what, status, verdict = row_of(row, board.all_executions, now)
+                what, status, verdict = row_of(row, page_state.all_executions, now)
                 members = (
-                    [*row.among(board.all_executions).values()]
+                    [*row.among(page_state.all_executions).values()]
                     if isinstance(row, Batch)
                     else [row]
                 )
@@ -496,7 +504,7 @@ class CeremonyList(EdgeFrame):
                     verdict = late_verdict(own)
             name = translate(what)
             how = translate(status)
-            op_id = board.operation_id(row.id)
+            op_id = page_state.operation_id(row.id)
             item = self.list.item(at)
             text = f"{window_text(name)}\n{how}\n{op_id}".rstrip()
             if item.text() != text:

@@ -34,7 +34,7 @@ from approver_gui.ui.coordinator.fields import NewHsmPasswordField
 
 
 @dataclass(frozen=True, slots=True)
-class RequestScene:
+class RequestViewState:
     """The data that a request's screen displays."""
 
     id: str
@@ -70,18 +70,26 @@ class RequestView(LiveView):
         caption = Label(tr("Content of"), role="small")
         self._files = widget_of(FlowLayout(caption, self.which))
         self.missing = Label(role="muted")
-        self.act = button(tr("Request token"))
-        self._next_actions[self.act] = NextAction.REQUEST_TOKEN
+        self.main_button = button(tr("Request token"))
+        self._next_actions[self.main_button] = NextAction.REQUEST_TOKEN
         self.bar = Footer()
-        controls = (self.clock, self.missing, self.more, action_button(self.new), self.act)
+        controls = (
+            self.clock,
+            self.missing,
+            self.more,
+            action_button(self.new),
+            self.main_button,
+        )
         self.bar.lines.addLayout(FlowLayout(*controls, apart=4, spacing=12))
         self.lay_out((self._files,), self.bar)
 
-    def show_request(self, request: RequestScene, scene: CeremonyViewState, at: int) -> None:
+    def show_request(
+        self, request: RequestViewState, view_state: CeremonyViewState, at: int
+    ) -> None:
         """Show a request. ``at`` is the index of the selected file in a batch."""
         is_batch = len(request.names) > 1
         is_enough = request.ready >= request.needed and not request.unmet
-        self.show_title(request.title, request.summary, scene.content)
+        self.show_title(request.title, request.summary, view_state.content)
         if is_batch:
             self.summary.show_text(request.summary)
         mark = "doubt" if request.is_expired else "clock"
@@ -94,7 +102,7 @@ class RequestView(LiveView):
         self._files.setVisible(is_batch)
         self.phrase.show_files(request.words)
         self.facts.show_text(f"{request.key}\nSHA-256 {request.digest.hex(' ', 2)}".lstrip())
-        self.show_around(scene, lacks_replies=not (is_enough or request.is_expired))
+        self.show_around(view_state, lacks_replies=not (is_enough or request.is_expired))
         period = (
             tr("The review ended at {time}.")
             if request.is_expired
@@ -103,21 +111,25 @@ class RequestView(LiveView):
                 " minutes to confirm."
             )
         )
-        self.period.tell(period.format(time=local_time(request.until)))
+        self.period.show_or_hide(period.format(time=local_time(request.until)))
         for action in self._send_actions:
-            action.setEnabled(not (scene.is_acting or request.is_expired))
-        self.act.setText(tr("Request tokens") if request.tokens > 1 else tr("Request token"))
-        self.act.setEnabled(not (scene.is_acting or request.obstacle))
-        note = tr("Waiting for a response...") if scene.is_acting else request.obstacle
+            action.setEnabled(not (view_state.is_acting or request.is_expired))
+        self.main_button.setText(
+            tr("Request tokens") if request.tokens > 1 else tr("Request token")
+        )
+        self.main_button.setEnabled(not (view_state.is_acting or request.obstacle))
+        note = tr("Waiting for a response...") if view_state.is_acting else request.obstacle
         self.missing.show_text(note)
-        self.act.setAccessibleDescription(note)
-        self.bar.waiting.setVisible(scene.is_acting)
+        self.main_button.setAccessibleDescription(note)
+        self.bar.waiting.setVisible(view_state.is_acting)
 
 
 class RequestTokenDialog(TaskDialog):
     """A dialog that shows warnings and asks for a new password before a token is requested."""
 
-    def __init__(self, request: RequestScene, parent: QWidget, *, needs_password: bool) -> None:
+    def __init__(
+        self, request: RequestViewState, parent: QWidget, *, needs_password: bool
+    ) -> None:
         super().__init__(tr("Request the token now?"), tr("Request token"), parent)
         self.password: NewHsmPasswordField | None = None
         for rejection in request.rejections:
@@ -143,7 +155,7 @@ class RequestTokenDialog(TaskDialog):
     def missing_input(self) -> str:
         return self.password.missing_input() if self.password else ""
 
-    def act(self) -> None:
+    def submit(self) -> None:
         password = self.password.take() if self.password else None
         self.succeed()
         self.wanted.emit(password)
@@ -165,7 +177,7 @@ class CopyRequestDialog(CopyDialog):
         self._write = write
         self.put_below(self.result_panel)
 
-    def act(self) -> None:
+    def submit(self) -> None:
         folder = self.folder() or Path()
 
         def done(files: WrittenFiles) -> None:

@@ -54,7 +54,7 @@ def with_key_label(
 ) -> Sentence:
     """Return a sentence about an operation without a key reference that is not needed."""
     if operation.key and isinstance(state, LoggedIn):
-        return sentence.format(key=state.cluster_state.key_words(operation.key))
+        return sentence.format(key=state.cluster_state.key_display_name(operation.key))
     return sentence
 
 
@@ -76,9 +76,9 @@ def facts(operation: Operation) -> tuple[Sentence, ...]:
 def signing_details(operation: SignPayload) -> tuple[Sentence, ...]:
     payload = operation.payload
     mechanism = say("{mechanism}, {hash}").format(
-        mechanism=payload.mechanism.words, hash=payload.hash_function.words
+        mechanism=payload.mechanism.label, hash=payload.hash_function.label
     )
-    return say("with {key}").format(key=operation.key.words()), mechanism
+    return say("with {key}").format(key=operation.key.display_name()), mechanism
 
 
 def _size(given: PayloadSource, size: int) -> Sentence:
@@ -181,7 +181,7 @@ def verdict_of(found: BatchStatus) -> Verdict | None:
     return Verdict.GOOD if every == {Verdict.GOOD} else Verdict.DOUBT
 
 
-def approvals_of(place: BatchFileStatus) -> Sentence | None:
+def approval_summary(place: BatchFileStatus) -> Sentence | None:
     """Return a file's approval count and approvers, or None if it has no token."""
     execution = place.execution
     if not isinstance(execution, Ceremony):

@@ -53,7 +53,7 @@ class TransactionView(ExecutableView):
         self.signatures = Label(role="small", wrap=True)
         super().__init__(self.signatures)
 
-    def show_scene(self, status: BatchStatus, state: CeremonyViewState, now: datetime) -> None:
+    def show_state(self, status: BatchStatus, state: CeremonyViewState, now: datetime) -> None:
         count = len(status.file_statuses)
         has_tokens = status.batch.next is None
         slowest = max(status.live, key=lambda c: (not c.tally.is_complete, c.tally.missing))
@@ -63,14 +63,14 @@ class TransactionView(ExecutableView):
         text = tr(
             "{count} signatures, one for each input. Each approver's decision covers them all."
         )
-        self.signatures.tell(text.format(count=count) if count > 1 else "")
+        self.signatures.show_or_hide(text.format(count=count) if count > 1 else "")
         self.segments.show_count(len(slowest.tally.votes), slowest.tally.needed)
         self.phrase.show_digest(
             comparison_digest(slowest, status.ceremonies),
             follows_request=slowest.review is not None,
         )
         self.bar.show_ceremony(slowest, self.session, is_acting=state.is_acting)
-        self.act.setEnabled(bool(signable(status)) and not state.is_acting)
+        self.main_button.setEnabled(bool(signable(status)) and not state.is_acting)
         self.show_around(state, lacks_replies=not signable(status))
         self.phrase.setVisible(has_tokens)  # The words cover all tokens.
         self.show_time(status, now)
@@ -105,7 +105,7 @@ class TransactionOutcomeView(EndedView):
         self.more.add_group(self.receipt_code, self.report)
         self._lay_out_result(ResultRow(tr("Result"), self.save_button))
 
-    def show_scene(self, status: BatchStatus, state: CeremonyViewState, _now: datetime) -> None:
+    def show_state(self, status: BatchStatus, state: CeremonyViewState, _now: datetime) -> None:
         batch = status.batch
         count = len(status.file_statuses)
         is_signed = status.signed == count
@@ -122,7 +122,7 @@ class TransactionOutcomeView(EndedView):
         )
         self._mark.draw(mark)
         self._show_approvers(status.ceremonies)
-        self.panel.tell("" if is_signed or state.is_acting else _failure(status), mark)
+        self.panel.show_or_hide("" if is_signed or state.is_acting else _failure(status), mark)
         has_result = is_signed and not state.is_acting
         self.advice.setVisible(has_result)
         if batch.transaction:

@@ -44,5 +44,5 @@ class VerificationRow(QWidget):
             )
             advice.append(message)
         self._advice.show_text(" ".join(map(translate, advice)))
-        self._command.tell(saved.command if len(saved.files) == 1 else "")
+        self._command.show_or_hide(saved.command if len(saved.files) == 1 else "")
         self.copy.setVisible(bool(saved.command))

@@ -67,8 +67,8 @@ from approver_gui.ui.controls.widgets import (
     Icon,
     Label,
     button,
-    button_words,
     progress_bar,
+    safe_button_text,
     set_property,
 )
 from approver_gui.ui.coordinator.ceremony.adding_files import EventTable, ImportProgress
@@ -124,7 +124,7 @@ class DropBox(DropArea):
         self.show_watched(WatchedFolderState())
 
     def show_watched(self, watched: WatchedFolderState) -> None:
-        self.note.tell(_note(watched.watch))
+        self.note.show_or_hide(_note(watched.watch))
         folder = watched.watch.folder if watched.watch else None
         known = tuple(dict.fromkeys((*watched.media, *((folder,) if folder else ()))))
         choices = (*self._no_folder, *known)
@@ -134,7 +134,7 @@ class DropBox(DropArea):
             if self._no_folder:
                 self.watch.addItem(tr("No folder"))
             for at, path in enumerate(known, len(self._no_folder)):
-                self.watch.addItem(button_words(path.name or str(path)).replace("&&", "&"))
+                self.watch.addItem(safe_button_text(path.name or str(path)).replace("&&", "&"))
                 tip = Qt.ItemDataRole.ToolTipRole
                 self.watch.setItemData(at, window_text(str(path)), tip)
             self.watch.addItem(tr("Choose a folder..."))
@@ -161,7 +161,7 @@ class DropBox(DropArea):
 def _note(watch: FolderContent | None) -> str:
     if watch is None or watch.state is FolderState.WATCHED:
         return ""
-    return translate(watch.words())
+    return translate(watch.message())
 
 
 # --- Title and steps ---
@@ -353,9 +353,9 @@ class ApproverCard(QWidget):
         self.status = StatusLine()
         self.name = ElidedLabel(role="strong")
         self.name.setFocusPolicy(Qt.FocusPolicy.TabFocus)
-        self.words = Label(role="small", wrap=True)
+        self.message_label = Label(role="small", wrap=True)
         self._links = CheckLinks(self)
-        text = vbox(None, self.name, self.words, spacing=0)
+        text = vbox(None, self.name, self.message_label, spacing=0)
         line = hbox(self._initial, text, self._links, self.status, spacing=12, grows=1)
         line.setAlignment(self._links, Qt.AlignmentFlag.AlignVCenter)
         line.setAlignment(self.status, Qt.AlignmentFlag.AlignVCenter)
@@ -365,9 +365,9 @@ class ApproverCard(QWidget):
         self._initial.letter = next((c.upper() for c in line.name if c.isalnum()), "")
         self._initial.update()
         self.name.show_text(line.name)
-        self.words.tell(line.detail)
+        self.message_label.show_or_hide(line.detail)
         is_problem = line.mark in ("stop", "doubt")
-        set_property(self.words, "role", "" if is_problem else "small")
+        set_property(self.message_label, "role", "" if is_problem else "small")
         self._links.show_checks([line.check_id])
         self.status.show_status(line.mark or "waiting", line.status)
         self.status.setVisible(bool(line.status))
@@ -405,7 +405,7 @@ class ApproverCards(QWidget):
         for row, line in zip(self.cards, shown, strict=True):
             row.show_line(line)
         rest = len(lines) - len(shown)
-        self._more.tell(tr("and {count} more").format(count=rest) if rest else "")
+        self._more.show_or_hide(tr("and {count} more").format(count=rest) if rest else "")
 
 
 # --- Problems ---
@@ -465,13 +465,13 @@ def _split_problems(
 
 def _problem_panel(problem: OpenProblem) -> MessagePanel:
     mark = problem.verdict.value if problem.verdict else "note"
-    return MessagePanel(mark, "", translate(problem.words)).link_checks([problem.check_id])
+    return MessagePanel(mark, "", translate(problem.message)).link_checks([problem.check_id])
 
 
 def _problem_row(problem: OpenProblem) -> Finding:
     if problem.verdict is None:
-        return Finding(problem.check_id, Verdict.GOOD, problem.words, is_note=True)
-    return Finding(problem.check_id, problem.verdict, problem.words)
+        return Finding(problem.check_id, Verdict.GOOD, problem.message, is_note=True)
+    return Finding(problem.check_id, problem.verdict, problem.message)
 
 
 # --- Clock and footer ---
@@ -569,7 +569,7 @@ class ReplyCard(QWidget):
 
     def show_status(self, status: PageStatus, *, lacks_replies: bool) -> None:
         self.headline.show_text(translate(status.headline))
-        self.detail.tell(translate(status.detail))
+        self.detail.show_or_hide(translate(status.detail))
         self.segments.setVisible(status.is_sent and not status.is_rejected)
         set_property(self.headline, "role", "rejection" if status.is_rejected else "finding")
         self.problems.show_problems(status.problems)
@@ -619,11 +619,11 @@ class ResultRow(QWidget):
         self.caption = Label(caption)
         self.caption.setMinimumSize(scaled(_CAPTION_PX), scaled(36))
         self.status = StatusLine(wrap=True)
-        self.status.words.setFocusPolicy(Qt.FocusPolicy.TabFocus)
-        self.caption.setBuddy(self.status.words)
-        words = hbox(self.caption, self.status, grows=1)
+        self.status.message_label.setFocusPolicy(Qt.FocusPolicy.TabFocus)
+        self.caption.setBuddy(self.status.message_label)
+        text_layout = hbox(self.caption, self.status, grows=1)
         controls = FlowLayout(*buttons, apart=len(buttons))
-        self.line = hbox(words, controls, spacing=12, grows=0)
+        self.line = hbox(text_layout, controls, spacing=12, grows=0)
         vbox(self, Rule(), self.line, spacing=12)
 
 
@@ -735,17 +735,17 @@ class ScrolledView(QWidget):
 
     def show_hand_over(self, op_id: str, state: HandOverState) -> None:
         """Show the operation's ID and where its receipt is. Call it first."""
-        self.operation_id.tell(tr("ID {id}").format(id=op_id) if op_id else "")
+        self.operation_id.show_or_hide(tr("ID {id}").format(id=op_id) if op_id else "")
         self.steps.needs_receipt = state.is_due
         mark = "clock" if state.is_due else "usb"
         self.whereabouts.show_status(mark, translate(state.message))
-        name = button_words(state.destination, DRIVE_CHARACTERS)
+        name = safe_button_text(state.destination, DRIVE_CHARACTERS)
         text = tr("Save receipt to {drive}") if name else tr("Save receipt...")
         if state.has_several_receipts:
             text = tr("Save receipts to {drive}") if name else tr("Save receipts...")
         self.save_receipt.setText(text.format(drive=name))
         self.save_receipt.setVisible(state.needs_receipt)
-        name = button_words(state.absent, DRIVE_CHARACTERS)
+        name = safe_button_text(state.absent, DRIVE_CHARACTERS)
         self.dismiss.setText(tr("Skip {drive}").format(drive=name))
         self.dismiss.setVisible(bool(name))
         self._receipt_row.setVisible(state.needs_receipt or bool(state.receipt_drive))
@@ -778,8 +778,8 @@ class ScrolledView(QWidget):
 
     def explain_late(self, late: Sequence[LateRejection]) -> None:
         """Show the reasons for rejections that arrived after the execution."""
-        lines = (f"{translate(it.words())}\n{translate(it.advice())}" for it in late)
-        self.late_panel.tell("\n".join(dict.fromkeys(lines)), late_verdict(late).value)
+        lines = (f"{translate(it.message())}\n{translate(it.advice())}" for it in late)
+        self.late_panel.show_or_hide("\n".join(dict.fromkeys(lines)), late_verdict(late).value)
 
     def show_late(self, late: Sequence[LateRejection]) -> None:
         """Mark the operation as rejected after its execution, if it was. Call it last."""
@@ -846,7 +846,7 @@ class LiveView(ScrolledView):
 
     def show_hand_over(self, op_id: str, state: HandOverState) -> None:
         super().show_hand_over(op_id, state)
-        name = button_words(state.destination, DRIVE_CHARACTERS)
+        name = safe_button_text(state.destination, DRIVE_CHARACTERS)
         text = tr("Copy to {drive}") if name else tr("Copy to USB drive...")
         self.hand_out.setText(text.format(drive=name))
 
@@ -860,7 +860,7 @@ class LiveView(ScrolledView):
         self.show_log(state.event_log)
         for action in (self.give_up, self.read_aloud, *self._send_actions):
             action.setEnabled(not state.is_acting)
-        kept = tr(
+        note = tr(
             "If the token expires, the reviews are kept. Approvers only need to confirm again."
         )
-        self.period.tell(kept if lacks_replies and state.reviewed is not None else "")
+        self.period.show_or_hide(note if lacks_replies and state.reviewed is not None else "")

@@ -20,7 +20,7 @@ from approver_gui.ui.controls.screen_reader import announce
 from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.widgets import button
 from approver_gui.ui.controls.worker import Timer, Worker
-from approver_gui.ui.coordinator.context import LOOK_MS, CoordinatorContext
+from approver_gui.ui.coordinator.context import POLL_MS, CoordinatorContext
 
 _IDLE_MS = 30_000  # A command may withdraw a request while the window is open.
 
@@ -41,10 +41,10 @@ class WithdrawalBanner(QWidget):
         self._operation_ids = set[str]()  # those to give advice about
         self._cancelled = set[str]()  # ceremony IDs
         self.dismiss = button(tr("Dismiss"), self._dismiss)
-        self.panel = MessagePanel("doubt", acts=[self.dismiss])
+        self.panel = MessagePanel("doubt", buttons=[self.dismiss])
         vbox(self, self.panel, margin=(24, 8, 24, 0))
         self.hide()
-        self._polling = Timer(self, LOOK_MS, self._poll)
+        self._polling = Timer(self, POLL_MS, self._poll)
         self._polling.start()
         context.state_changed.connect(self._on_session)
 
@@ -73,7 +73,7 @@ class WithdrawalBanner(QWidget):
 
     def _take(self, withdrawals: Sequence[Withdrawal]) -> None:
         is_waiting = any(withdrawal.unreached for withdrawal in withdrawals)
-        self._polling.setInterval(LOOK_MS if is_waiting else _IDLE_MS)
+        self._polling.setInterval(POLL_MS if is_waiting else _IDLE_MS)
         own = [it for it in withdrawals if it.operation_id in self._operation_ids]
         self._show("\n".join(map(translate, withdrawal_advice(own))))
 
@@ -88,7 +88,7 @@ class WithdrawalBanner(QWidget):
 
     def _show(self, message: str) -> None:
         is_new = bool(message) and self.isHidden()
-        self.panel.tell(message)
+        self.panel.show_or_hide(message)
         self.setVisible(bool(message))
         if is_new:
             announce(self, message)

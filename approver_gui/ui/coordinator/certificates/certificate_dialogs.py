@@ -64,7 +64,7 @@ class OrderDialog(TaskDialog):
 
     def warn(self, text: str) -> None:
         """Show a warning, and require a tick before the draft is prepared."""
-        self.put_above(MessagePanel("doubt", words=text))
+        self.put_above(MessagePanel("doubt", message=text))
         self.anyway = self.check_box(tr("Prepare it anyway"), on=False)
         self._accepts_risk = self.anyway.isChecked
 
@@ -83,7 +83,7 @@ class OrderDialog(TaskDialog):
         """Return a function that a worker calls to build the order from the current input."""
         raise NotImplementedError
 
-    def act(self) -> None:
+    def submit(self) -> None:
         ca = self._ca
         key = self.key.chosen()
         build = self.order()
@@ -203,7 +203,7 @@ class IssueCertificateDialog(OrderDialog):
             self.days.setValue(profile.usual_days)
             self._usual_days = self.days.value()
         text = tr("The holder of this certificate can issue certificates without approvals.")
-        self.ca_warning.tell_in(self.form, text if is_ca else "")
+        self.ca_warning.show_or_hide_row(self.form, text if is_ca else "")
         self.form.setRowVisible(self.domains, is_ca)
         self.form.setRowVisible(self.names, not is_ca)
         self.form.setRowVisible(self._names_hint, not is_ca)
@@ -229,7 +229,7 @@ class IssueCertificateDialog(OrderDialog):
             ).format(count=len(csr.names))
         self._names_hint.show_text(hint)
         warnings = root_ca.name_warnings(csr, self._profile(), names) if csr else ()
-        self.left_out.tell_in(self.form, " ".join(map(translate, warnings)))
+        self.left_out.show_or_hide_row(self.form, " ".join(map(translate, warnings)))
         self.refresh()
 
     def _read(self, path: Path | None) -> None:
@@ -239,9 +239,9 @@ class IssueCertificateDialog(OrderDialog):
 
         def failed(error: ApproverError) -> None:
             if path == self.file.path:
-                self.trouble.fail(error)
+                self.message_bar.fail(error)
 
-        self.trouble.show_trouble(None)
+        self.message_bar.show_error(None)
         self._show_csr(None)
         if path:
             self._context.worker.run(
@@ -343,8 +343,12 @@ class PublishCrlDialog(OrderDialog):
             del reasons["unspecified"]  # a change should not lose information by default
             if len(earlier) == 1:
                 reasons.pop(earlier.pop(), None)
-        if kept := ", ".join(row.name for row in selected if row not in self._revoked):
-            self.note(tr("Already revoked, and left unchanged: {names}").format(names=kept))
+        if excluded_names := ", ".join(
+            row.name for row in selected if row not in self._revoked
+        ):
+            self.note(
+                tr("Already revoked, and left unchanged: {names}").format(names=excluded_names)
+            )
         self.reason.offer([*reasons.items()])
         self.field(tr("Reason"), self.reason)
 

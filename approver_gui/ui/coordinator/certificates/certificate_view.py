@@ -142,7 +142,7 @@ class CertificateList(Surface):
         text = tr("No certificate matches the search.")
         if not self._rows:
             text = tr("This root has not issued any certificates yet.")
-        self._nothing.tell("" if rows else text)
+        self._nothing.show_or_hide("" if rows else text)
         indexes = [at for at, row in enumerate(rows) if row.serial in wanted]
         if rows:
             self.view.choose(indexes[0] if indexes else 0)
@@ -218,7 +218,7 @@ class CertificateCard(Surface):
         for widget in (self._single, self.status, self.export, self.copy):
             widget.setVisible(details is not None)
         self._hint.setVisible(not rows)
-        self._several.tell("" if details else "\n".join(row.name for row in rows))
+        self._several.show_or_hide("" if details else "\n".join(row.name for row in rows))
         if details is None:
             title = tr("{count} certificates selected").format(count=len(rows))
             self.title.show_text(title if rows else tr("No certificate selected"))

@@ -55,7 +55,7 @@ class AddressDialog(TaskDialog):
         is_embedded: bool = False,
         is_new: bool = False,
     ) -> None:
-        title = tr("Addresses of {key}").format(key=translate(key.words()))
+        title = tr("Addresses of {key}").format(key=translate(key.display_name()))
         super().__init__(title, tr("Close"), parent)
         self._public_key = public_key
         self._is_new = is_new
@@ -65,7 +65,7 @@ class AddressDialog(TaskDialog):
                 "Never send real funds to these addresses. The key is in an embedded cluster,"
                 " which is not an HSM. A practice cluster is deleted on exit."
             )
-            self.put_above(MessagePanel("doubt", words=warning))
+            self.put_above(MessagePanel("doubt", message=warning))
         else:
             self.note(translate(TEST_BEFORE_FUNDING))
         self.note(cosigner_advice())
@@ -80,7 +80,7 @@ class AddressDialog(TaskDialog):
     def _render(self) -> None:
         values = []
         network = self.network.name()
-        self.trouble.show_trouble(None)
+        self.message_bar.show_error(None)
         try:
             if network:
                 addresses = key_addresses(self._public_key, network)
@@ -90,14 +90,14 @@ class AddressDialog(TaskDialog):
                 ethereum = key_addresses(self._public_key, "eip155:1")["account"]
                 values = [(tr("Bitcoin address"), bitcoin), (tr("Ethereum address"), ethereum)]
         except ApproverError as error:  # the extra that provides the hash functions is missing
-            self.trouble.show_trouble(error)
+            self.message_bar.show_error(error)
         clear(self._rows)
         values.append((tr("Compressed public key"), self._public_key.hex()))
         self.values = [CopyableValue(*value) for value in values]
         for row in self.values:
             self._rows.addWidget(row)
 
-    def act(self) -> None:
+    def submit(self) -> None:
         self.succeed()
 
 

@@ -158,7 +158,7 @@ class ClusterDetails(QWidget):
         is_logged_in = isinstance(state, LoggedIn)
         self.tokens.setVisible(is_logged_in)
         self.delete.setVisible(isinstance(state, LoggedIn) and state.user.role == Role.ADMIN)
-        self._note.tell("\n".join(self._token_notes(state)))
+        self._note.show_or_hide("\n".join(self._token_notes(state)))
         if state.cluster_state is not self.cluster_state:
             self.cluster_state = state.cluster_state
             self.tokens.show_rows(state.cluster_state.tokens)
@@ -201,14 +201,16 @@ class DeleteTokensDialog(TaskDialog):
         self.word = tr("delete")
         self.typed = self.field(tr("Type {word}").format(word=self.word), QLineEdit())
         self.accepted.connect(
-            partial(context.said.emit, tr("The tokens were deleted from the cluster."))
+            partial(
+                context.status_changed.emit, tr("The tokens were deleted from the cluster.")
+            )
         )
 
     def missing_input(self) -> str:
         is_typed = self.typed.text().strip().lower() == self.word
         return "" if is_typed else tr("Type {word}").format(word=self.word)
 
-    def act(self) -> None:
+    def submit(self) -> None:
         scope = TokenScope(str(self.whose.current_value()))
         self._context.do(lambda flow: flow.delete_tokens(scope), self.succeed, self.fail)
 
@@ -236,7 +238,7 @@ class HsmGoneDialog(TaskDialog):
             return ""
         return tr("State how you know that the HSM no longer exists.")
 
-    def act(self) -> None:
+    def submit(self) -> None:
         reason = self.reason.text()
         self._context.do(
             lambda flow: flow.session.missed_hsms.record_gone(reason), self.succeed, self.fail
@@ -248,7 +250,7 @@ class MissedHsmsPanel(MessagePanel):
 
     def __init__(self, context: CoordinatorContext, worker: Worker) -> None:
         gone = button(tr("The HSM is gone..."))
-        super().__init__("doubt", acts=(gone,))
+        super().__init__("doubt", buttons=(gone,))
         self._context = context
         self._worker = worker
         self.gone = gone
@@ -256,10 +258,10 @@ class MissedHsmsPanel(MessagePanel):
 
     def reload(self) -> None:
         missed = self._context.flow.session.missed_hsms
-        self._worker.run(missed.warnings, self._show, self._context.trouble.emit)
+        self._worker.run(missed.warnings, self._show, self._context.error_occurred.emit)
 
     def _show(self, warnings: tuple[Sentence, ...]) -> None:
-        self.tell("\n\n".join(map(translate, warnings)))
+        self.show_or_hide("\n\n".join(map(translate, warnings)))
 
     def _ask(self) -> None:
         dialog = HsmGoneDialog(self._context, self.window())

@@ -49,12 +49,12 @@ def with_purpose(cluster: KnownCluster, name: str, purpose: str) -> str:
     return purpose if name.casefold() in repeats else f"{name} \u00b7 {purpose}"
 
 
-def words_of(cluster: KnownCluster) -> str:
-    return with_purpose(cluster, translate(cluster.words()), translate(cluster.purpose.words()))
+def label_of(cluster: KnownCluster) -> str:
+    return with_purpose(cluster, translate(cluster.label()), translate(cluster.purpose.label()))
 
 
 def badge_of(cluster: KnownCluster) -> ClusterBadge:
-    return ClusterBadge(words_of(cluster), shade(cluster.colour))
+    return ClusterBadge(label_of(cluster), shade(cluster.colour))
 
 
 class ClusterNameDialog(TaskDialog):
@@ -73,11 +73,11 @@ class ClusterNameDialog(TaskDialog):
         )
         self.purpose = self.field(tr("Purpose"), ComboBox())
         self.purpose.offer(
-            [(purpose, translate(purpose.words())) for purpose in ClusterPurpose]
+            [(purpose, translate(purpose.label())) for purpose in ClusterPurpose]
         )
         self.purpose.choose(cluster.purpose)
         self.colour = self.field(tr("Colour"), ComboBox())
-        self.colour.offer([(colour, translate(colour.words())) for colour in Colour])
+        self.colour.offer([(colour, translate(colour.label())) for colour in Colour])
         self.colour.choose(cluster.colour)
         for at, colour in enumerate(Colour):
             self.colour.setItemIcon(at, swatch(colour))

@@ -86,14 +86,14 @@ class ExportPeriodDialog(TaskDialog):
             return translate(error.detail)
         return ""
 
-    def act(self) -> None:
+    def submit(self) -> None:
         period = self._period()
         context = self._context
         name = f"audit-{period.first}-{period.last}"
         if (out := ask_new_file(self, tr("Name the new folder"), name)) is None:
-            self.go_on()
+            self.finish_step()
             return
-        self.outcome.tell("")
+        self.outcome.show_or_hide("")
         language = language_of(context.settings.language)
         job = partial(
             export_period, context.places, period, out, context.clock, tr, language=language
@@ -101,10 +101,10 @@ class ExportPeriodDialog(TaskDialog):
         self._worker.run(job, partial(self._show, out), self.fail)
 
     def _show(self, out: Path, result: ExportResult) -> None:
-        self.go_on()
+        self.finish_step()
         self.cancel.setText(tr("Close"))
         lines = [tr("Saved to {path}").format(path=out)]
-        lines.append(translate(result.coverage.words()))
+        lines.append(translate(result.coverage.message()))
         if result.rehearsals:
             text = tr("Rehearsals: {count}. README.txt in the folder lists them.")
             lines.append(text.format(count=len(result.rehearsals)))
@@ -113,4 +113,4 @@ class ExportPeriodDialog(TaskDialog):
             lines.append(tr("README.txt in the folder lists further warnings."))
         mark = "stop" if not result.holds else "doubt" if result.notes else "good"
         caption = tr("Operations exported: {count}").format(count=result.operations)
-        self.outcome.tell("\n".join(lines), mark, caption)
+        self.outcome.show_or_hide("\n".join(lines), mark, caption)

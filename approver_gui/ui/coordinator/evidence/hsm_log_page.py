@@ -17,7 +17,7 @@ from PySide6.QtWidgets import QHeaderView, QPushButton, QWidget
 from approver_gui.errors import ApproverError
 from approver_gui.flows.cluster.cluster_connection import Connection, Embedded
 from approver_gui.flows.evidence.hsm_log import (
-    KIND_WORDS,
+    KIND_LABELS,
     WHAT_A_LOG_PROVES,
     IsCancelled,
     LogComparison,
@@ -58,7 +58,7 @@ from approver_gui.ui.controls.widgets import (
 from approver_gui.ui.controls.worker import Timer, Worker
 from approver_gui.ui.coordinator.context import CoordinatorContext
 from approver_gui.ui.coordinator.fields import CommandLines
-from approver_gui.ui.journal.words import act_words, entry_words, fact_words
+from approver_gui.ui.journal.texts import entry_text, event_text, facts_text
 
 # --- Table ---
 
@@ -123,12 +123,12 @@ def timeline_table(rows: TimelineRows) -> Table[int]:
     return table
 
 
-def kind_words(kind: MatchKind) -> str:
-    return translate(_SHORT.get(kind) or KIND_WORDS[kind])
+def kind_label(kind: MatchKind) -> str:
+    return translate(_SHORT.get(kind) or KIND_LABELS[kind])
 
 
 def _match_text(row: TimelineRow) -> str:
-    text = kind_words(row.kind)
+    text = kind_label(row.kind)
     return tr("{kind} (ambiguous)").format(kind=text) if row.is_ambiguous else text
 
 
@@ -146,7 +146,7 @@ def details(row: TimelineRow) -> str:
         lines += [title, _indented(row.raw)]
     if row.entry:
         title = tr("Journal entry {number}:").format(number=row.entry.number)
-        lines += [title, _indented(entry_words(row.entry))]
+        lines += [title, _indented(entry_text(row.entry))]
     return "\n".join(lines)
 
 
@@ -168,7 +168,7 @@ def _event(row: TimelineRow) -> str:
 def _entry(row: TimelineRow) -> str:
     if row.entry is None:
         return ""
-    parts = act_words(row.entry.event), fact_words(row.entry.facts)
+    parts = event_text(row.entry.event), facts_text(row.entry.facts)
     return ": ".join(filter(None, parts))
 
 
@@ -222,13 +222,13 @@ def findings(beside: LogComparison | None) -> str:
         broken = tr(
             "The journal's hash chain is broken, so its entries are unreliable: {words}"
         )
-        lines.append(broken.format(words=translate(beside.journal.breaks[0].words)))
+        lines.append(broken.format(words=translate(beside.journal.breaks[0].message)))
     summary = beside.timeline.summary
     for finding in summary.findings[:MAX_FINDINGS]:
         place = tr("{stream}, at {line}: {words}")
         stream = finding.stream or tr("unnamed log")
         lines.append(
-            place.format(stream=stream, line=finding.line, words=translate(finding.words))
+            place.format(stream=stream, line=finding.line, words=translate(finding.message))
         )
     more = len(summary.findings[MAX_FINDINGS:]) + summary.more_findings
     if more:
@@ -284,7 +284,7 @@ def how_to_fetch(connection: Connection | None, set_up: str) -> Instruction:
 # --- Page ---
 
 SCALE = 1000
-LOOK_MS = 100
+POLL_MS = 100
 """The interval between progress updates. Each update briefly delays the reading."""
 DETAIL_PX = 110
 LEAST_TABLE_PX = 220
@@ -302,7 +302,7 @@ class TimelinePage(QWidget):
     It shows which events are in both, only in the journal, or only in the audit log.
     """
 
-    said = Signal(str)
+    status_changed = Signal(str)
 
     def __init__(self, context: CoordinatorContext) -> None:
         super().__init__()
@@ -326,12 +326,12 @@ class TimelinePage(QWidget):
         self._secondary = Label(role="muted", wrap=True, focus=True)
         self.details = Disclosure(tr("Technical details"), self._secondary)
         self.show_unexplained = button(tr("Show these events"), self._show_unexplained)
-        self.findings = MessagePanel("doubt", acts=(self.show_unexplained,))
-        self.trouble = MessageBar()
+        self.findings = MessagePanel("doubt", buttons=(self.show_unexplained,))
+        self.message_bar = MessageBar()
         self.bar = progress_bar(tr("Reading the log"))
-        self.progress_words = Label(role="muted")
+        self.progress_label = Label(role="muted")
         self.stop = button(tr("Stop reading"), self.cancel)
-        reading = hbox(self.bar, self.progress_words, self.stop, spacing=12, grows=0)
+        reading = hbox(self.bar, self.progress_label, self.stop, spacing=12, grows=0)
         self._progress, self._filters = widget_of(reading), self._filter_row()
         self.rows = TimelineRows(self)
         self.table = timeline_table(self.rows)
@@ -344,11 +344,18 @@ class TimelinePage(QWidget):
         )
         self.fetching = CommandLines(tr("Download the audit logs"))
         self.empty = nothing_open(self.fetching)
-        above = (top, self.notes, self.findings, self.trouble, self._progress, self._filters)
+        above = (
+            top,
+            self.notes,
+            self.findings,
+            self.message_bar,
+            self._progress,
+            self._filters,
+        )
         layout = vbox(self, *above, self.both, spacing=12, margin=24, grows=len(above))
         layout.addWidget(self.details)
         layout.addWidget(self.empty, 1, Qt.AlignmentFlag.AlignTop)
-        self._look = Timer(self, LOOK_MS, self._render_progress)
+        self._progress_timer = Timer(self, POLL_MS, self._render_progress)
         context.state_changed.connect(self._render_buttons)
         self._render()
 
@@ -356,7 +363,7 @@ class TimelinePage(QWidget):
         for kind in MatchKind:
             toggle = button("", self._filter)
             toggle.setCheckable(True)
-            toggle.setToolTip(translate(KIND_WORDS[kind]))
+            toggle.setToolTip(translate(KIND_LABELS[kind]))
             self.kinds[kind] = toggle
         placeholder = tr("Filter by text, user or time")
         self.filter = FilterField(placeholder, self._filter)
@@ -390,10 +397,10 @@ class TimelinePage(QWidget):
         if self._reading:
             return
         self._cancelled = cancelled = threading.Event()
-        self.trouble.show_trouble(None)
+        self.message_bar.show_error(None)
         self.beside, self._reading = None, ReadingProgress()
         self._render()
-        self._look.start()
+        self._progress_timer.start()
         self.worker.run(partial(compare, self._note, cancelled.is_set), self._take, self._fail)
 
     def _note(self, reading: ReadingProgress) -> None:
@@ -411,15 +418,15 @@ class TimelinePage(QWidget):
                 count=len(comparison.timeline)
             )
         self._render()
-        self.said.emit(message)
+        self.status_changed.emit(message)
 
     def _fail(self, error: ApproverError) -> None:
         self._end()
-        self.trouble.show_trouble(error)
+        self.message_bar.show_error(error)
         self._render()
 
     def _end(self) -> None:
-        self._look.stop()
+        self._progress_timer.stop()
         self._reading = None
 
     def _filter(self) -> None:
@@ -433,14 +440,14 @@ class TimelinePage(QWidget):
         def done(numbers: Sequence[int]) -> None:
             self._filtering = None
             if comparison is self.beside and wanted == self._wanted():
-                self.trouble.show_trouble(None)
+                self.message_bar.show_error(None)
                 self._show_rows(comparison.timeline, numbers)
             else:
                 self._filter()
 
         def failed(error: ApproverError) -> None:
             self._filtering = None  # let the next filter change try again
-            self.trouble.show_trouble(error)
+            self.message_bar.show_error(error)
 
         self.worker.run(lambda: comparison.timeline.filter(*wanted), done, failed)
 
@@ -465,11 +472,11 @@ class TimelinePage(QWidget):
         self._render_buttons()
         self._render_progress()
         if comparison and comparison.is_clean:
-            self.notes.tell(notes(comparison), "note", _clean_result())
+            self.notes.show_or_hide(notes(comparison), "note", _clean_result())
         else:
-            self.notes.tell(notes(comparison), "doubt" if comparison else "note", "")
+            self.notes.show_or_hide(notes(comparison), "doubt" if comparison else "note", "")
         self.details.setVisible(comparison is not None)
-        self.findings.tell(findings(comparison))
+        self.findings.show_or_hide(findings(comparison))
         self.show_unexplained.setVisible(bool(comparison and comparison.timeline.unexplained()))
         self.both.setVisible(comparison is not None)
         self._filters.setVisible(comparison is not None)
@@ -480,7 +487,7 @@ class TimelinePage(QWidget):
         self._secondary.show_text(_technical_details(comparison))
         for kind, toggle in self.kinds.items():
             count = comparison.timeline.counts.get(kind, 0)
-            label = f"{kind_words(kind)}: {count}"
+            label = f"{kind_label(kind)}: {count}"
             toggle.setText(f" {label}")  # Qt leaves too little room between icon and text
             toggle.setVisible(bool(count) or toggle.isChecked())
         self._render_marks()
@@ -515,7 +522,7 @@ class TimelinePage(QWidget):
         if reading:
             self.bar.setRange(0, SCALE if reading.total else 0)
             self.bar.setValue(SCALE * reading.done // (reading.total or 1))
-            self.progress_words.show_text(progress(reading))
+            self.progress_label.show_text(progress(reading))
 
     def _show_rows(self, timeline: Timeline, numbers: Sequence[int]) -> None:
         self.rows.show_rows(timeline, numbers)

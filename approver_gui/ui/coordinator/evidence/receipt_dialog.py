@@ -125,22 +125,22 @@ class ReceiptDialog(TaskDialog):
 
     def _show(self, judged: CheckedReceipt) -> None:
         judged = replace(judged, findings=tuple(map(_for_dialog, judged.findings)))
-        self.go_on()
+        self.finish_step()
         clear(self._findings)
         verdict = translate(VERDICT_LABELS[judged.verdict.value])
         title = tr("Verdict: {verdict}").format(verdict=verdict)
-        panel = MessagePanel(judged.verdict.value, title, translate(judged.words()))
+        panel = MessagePanel(judged.verdict.value, title, translate(judged.message()))
         self._findings.addWidget(panel)
         for finding in judged.findings:
             question = translate(judged.question(finding))
             panel = MessagePanel(finding.mark, question, translate(finding.words))
             self._findings.addWidget(panel.link_checks([finding.check_id]))
 
-    def act(self) -> None:
+    def submit(self) -> None:
         if chosen := ask_file(self, tr("Open the signed file"), beside_last=True):
             self.compare(chosen)
         else:
-            self.go_on()
+            self.finish_step()
 
     def compare(self, path: Path) -> None:
         """Verify the receipt again, this time against the payload file at ``path``."""
@@ -170,7 +170,7 @@ class ReceiptDialog(TaskDialog):
 
         If that verdict stayed visible, the user might assume that the fingerprint matched.
         """
-        self.go_on()
+        self.finish_step()
         clear(self._findings)
         text = f"{translate(error.detail)} {translate(error.hint)}"
         self._findings.addWidget(MessagePanel("doubt", translate(error.title), text))

@@ -34,7 +34,7 @@ from approver_gui.ui.controls.panels import (
     take_copies,
 )
 from approver_gui.ui.controls.theme import tr, translate
-from approver_gui.ui.controls.widgets import CheckBox, Icon, Label, button, button_words
+from approver_gui.ui.controls.widgets import CheckBox, Icon, Label, button, safe_button_text
 from approver_gui.ui.coordinator.context import CoordinatorContext
 from approver_gui.ui.coordinator.people.people_dialogs import TrustedKeyPanel
 from approver_gui.ui.coordinator.setup.change_page import first_lines
@@ -54,7 +54,7 @@ class PublicKeysDialog(TaskDialog):
     ) -> None:
         super().__init__(tr("Add the approvers' public keys"), tr("Add the key"), parent)
         self._context = context
-        self._people = RosterChanges(context.keeper)
+        self._people = RosterChanges(context.roster_file)
         self._keys: KeysReview | None = None
         self._is_reading = False
         self.users: list[ComboBox] = []
@@ -65,11 +65,11 @@ class PublicKeysDialog(TaskDialog):
         self._grid.setSpacing(12)
         self._grid.setColumnStretch(2, 1)
         self._replacements = vbox()
-        words = tr("Drop public key files here.")
+        message = tr("Drop public key files here.")
         self.add = button(tr("Add files..."), self._ask_files)
-        area = DropArea(words)
+        area = DropArea(message)
         area.setLayout(
-            hbox(Label(words, role="muted", wrap=True), self.add, margin=12, grows=0)
+            hbox(Label(message, role="muted", wrap=True), self.add, margin=12, grows=0)
         )
         area.dropped.connect(self.take_files)
         self.setAcceptDrops(True)
@@ -138,7 +138,7 @@ class PublicKeysDialog(TaskDialog):
             refused = [
                 line.format(file=name, detail=it.detail, hint=it.hint) for name, it in errors
             ]
-            self.refused.tell(first_lines([*keys.held, *refused]))
+            self.refused.show_or_hide(first_lines([*keys.held, *refused]))
             self._render(keys)
             if focus in keys.files:
                 self.users[keys.files.index(focus)].setFocus()
@@ -177,10 +177,10 @@ class PublicKeysDialog(TaskDialog):
             self._grid.addWidget(Label(name, role="strong", wrap=True), row, 1)
             self._grid.addWidget(Label(tr("No key yet"), role="muted"), row, 2, 1, 2)
         self._list.setVisible(bool(keys.files or waiting))
-        self.warnings.tell(first_lines(keys.review.warnings))
+        self.warnings.show_or_hide(first_lines(keys.review.warnings))
         text = tr("I compared these fingerprints with {users}")
         text = text.format(users=translate(join_names(first)))
-        self.compared.setText(button_words(text, len(text)))
+        self.compared.setText(safe_button_text(text, len(text)))
         self.compared.setChecked(False)  # It confirms only the list as it was shown.
         self.compared.setVisible(bool(first))
         count = len(keys.review.proposed.to_be_named)
@@ -224,12 +224,12 @@ class PublicKeysDialog(TaskDialog):
             return tr("Compare each fingerprint with its owner, in person or by phone.")
         return ""
 
-    def act(self) -> None:
+    def submit(self) -> None:
         if self._keys:
             review = self._keys.review
             step = partial(self._people.accept, review, review.proposed.to_be_named)
             self._context.do(step, self._added, self.fail)
 
     def _added(self, _roster: object) -> None:
-        self._context.said.emit(tr("The roster was changed"))
+        self._context.status_changed.emit(tr("The roster was changed"))
         self.succeed()

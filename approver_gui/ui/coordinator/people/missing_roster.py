@@ -91,7 +91,7 @@ class NoRosterDialog(TaskDialog):
         self.cancel.setText(tr("Log out"))
         context.state_changed.connect(self._on_state)
 
-    def act(self) -> None:
+    def submit(self) -> None:
         self._context.do(lambda flow: flow.session.waive_roster(), failed=self.fail)
 
     def reject(self) -> None:
@@ -103,7 +103,7 @@ class NoRosterDialog(TaskDialog):
 
     def _import(self) -> None:
         def show(review: RosterReview) -> None:
-            self.trouble.show_trouble(None)
+            self.message_bar.show_error(None)
             self._page().show_review(review)
 
         if path := ask_file(self, tr("Roster to import")):
@@ -143,7 +143,7 @@ class FirstLogin(QObject):
             return isinstance(state, LoggedIn) and may_be_first_use(flow.session.journal, state)
 
         def failed(error: ApproverError) -> None:
-            self._context.trouble.emit(error)
+            self._context.error_occurred.emit(error)
             self._open(False)
 
         restoring = self._window.findChildren(NoRosterDialog)

@@ -186,7 +186,7 @@ class PeopleChangeDialog(TaskDialog):
             " cancel and log in as their owner first."
         )
         self.put_below(self._no_keys)
-        self._no_keys.tell(text)
+        self._no_keys.show_or_hide(text)
         self.role.currentIndexChanged.connect(lambda _at: self.refresh())
         self.keys.changed.connect(self.refresh)
 
@@ -245,15 +245,15 @@ class PeopleChangeDialog(TaskDialog):
     def _show_preview(self, change: PeopleChange, result: Preview) -> None:
         self._previewed = (change, result)
         self._is_checking = False
-        self.stops.tell(first_lines(result.stops))
-        self.warnings.tell(first_lines(result.warnings))
+        self.stops.show_or_hide(first_lines(result.stops))
+        self.warnings.show_or_hide(first_lines(result.warnings))
         rows = (row for row in result.rows if row.state is not PartState.SKIPPED)
         titles = (translate(row.title) for row in rows)
         steps = ",\n".join(map(", ".join, batched(titles, _STEPS_PER_LINE, strict=False)))
         has_steps = steps and not result.stops
         notes = (row.note for row in result.rows if row.note not in result.warnings)
         lines = tr("Steps: {steps}").format(steps=steps), *map(translate, filter(None, notes))
-        self.steps.tell("\n".join(dict.fromkeys(lines)) if has_steps else "")
+        self.steps.show_or_hide("\n".join(dict.fromkeys(lines)) if has_steps else "")
         self.primary.setText(tr("Start anyway") if result.warnings else tr("Start"))
         self.refresh()
 

@@ -32,14 +32,14 @@ class RosterRepairDialog(TaskDialog):
         context: CoordinatorContext,
         error: ApproverError,
         draft: Draft,
-        said: Callable[[str], None],
+        show_status: Callable[[str], None],
         parent: QWidget,
     ) -> None:
         super().__init__(translate(error.title), tr("Save file for approvers..."), parent)
         self._context = context
         self._draft = draft
-        self._said = said
-        self._changing = PolicyEditor(context.keeper, context.journal, context.clock)
+        self._show_status = show_status
+        self._changing = PolicyEditor(context.roster_file, context.journal, context.clock)
         self.note(translate(error.detail))
         self.change = MessagePanel("doubt")
         self.put_above(self.change)
@@ -58,12 +58,12 @@ class RosterRepairDialog(TaskDialog):
         return self._draft(self._changing, requester)
 
     def _show(self, token: PolicyToken) -> None:
-        self.change.tell(translate(question(change_of(token))))
+        self.change.show_or_hide(translate(question(change_of(token))))
 
-    def act(self) -> None:
+    def submit(self) -> None:
         path = ask_new_file(self, tr("Save the file for the approvers"), "rules.unsigned.json")
         if path is None:
-            self.go_on()
+            self.finish_step()
             return
         requester = self.asked_by.text()
 
@@ -81,7 +81,7 @@ class RosterRepairDialog(TaskDialog):
         def written(is_adopted: bool) -> None:
             self.succeed()
             template = tr("Send {path} to the approvers, then add their signed files here")
-            self._said(
+            self._show_status(
                 tr("The roster was changed") if is_adopted else template.format(path=path)
             )
 
@@ -92,7 +92,7 @@ def offer_join(
     context: CoordinatorContext,
     error: ApproverError,
     path: Path,
-    said: Callable[[str], None],
+    show_status: Callable[[str], None],
     parent: QWidget,
 ) -> bool:
     """Offer to join the policies if an import failed because of a fork. Return whether so."""
@@ -102,7 +102,7 @@ def offer_join(
     def draft(changing: PolicyEditor, requester: str) -> PolicyToken:
         return changing.draft_join(path, requester, "")
 
-    dialog = RosterRepairDialog(context, error, draft, said, parent)
+    dialog = RosterRepairDialog(context, error, draft, show_status, parent)
     dialog.note(
         tr(
             "To join them, have this change approved. It gives this computer the rules and"
@@ -121,7 +121,7 @@ def offer_removal(
     context: CoordinatorContext,
     error: ApproverError,
     wanted: WantedPolicy,
-    said: Callable[[str], None],
+    show_status: Callable[[str], None],
     parent: QWidget,
 ) -> bool:
     """Offer to omit deleted users if a request failed because of them. Return whether so."""
@@ -129,13 +129,13 @@ def offer_removal(
         return False
 
     def draft(changing: PolicyEditor, requester: str) -> PolicyToken:
-        roster = replace(context.keeper.load(), policy=wanted.policy)
+        roster = replace(context.roster_file.load(), policy=wanted.policy)
         policy = renewed_policy(roster, error.deleted)
         return changing.draft(
             replace(wanted, policy=policy, requester=requester), error.deleted
         )
 
-    dialog = RosterRepairDialog(context, error, draft, said, parent)
+    dialog = RosterRepairDialog(context, error, draft, show_status, parent)
     dialog.asked_by.setText(wanted.requester)
     dialog.open()
     return True

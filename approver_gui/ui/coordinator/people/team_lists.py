@@ -5,7 +5,7 @@ from collections.abc import Callable, Sequence
 
 from approver_gui.flows.cluster.cluster_state import DISAGREED, agreement, registration
 from approver_gui.flows.people.overview import PeopleOverview, QuorumStatus
-from approver_gui.flows.people.persons import person_words
+from approver_gui.flows.people.persons import person_label
 from approver_gui.hsm.answers import (
     INCONSISTENT,
     OWNERS,
@@ -91,7 +91,7 @@ def people_list(overview: Callable[[], PeopleOverview]) -> TeamList[RosterUser]:
         ),
         Column(tr("User"), lambda member: member.username),
         Column(tr("Role"), lambda member: member.role),
-        Column(tr("Person"), lambda it: translate(person_words(overview().roster, it))),
+        Column(tr("Person"), lambda it: translate(person_label(overview().roster, it))),
         Column(tr("Approves"), subjects),
     )
     details = (

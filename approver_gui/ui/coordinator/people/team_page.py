@@ -22,7 +22,6 @@ from approver_gui.flows.ceremony.operations.consequences import (
     warnings_of,
 )
 from approver_gui.flows.cluster.cluster_connection import Connection
-from approver_gui.flows.files import read_file
 from approver_gui.flows.people.overview import PeopleOverview, QuorumStatus
 from approver_gui.flows.people.persons import awaits_approval
 from approver_gui.flows.people.policy import PolicyApprovals, PolicyEditor, policy_request
@@ -37,6 +36,7 @@ from approver_gui.flows.setup.people.change import (
     unfinished_change,
 )
 from approver_gui.flows.setup.running.stops import PartState
+from approver_gui.flows.user_files import read_file
 from approver_gui.hsm.types import Role
 from approver_gui.journal import Entry
 from approver_gui.keys.roster import Roster, RosterUser, present_terms
@@ -71,7 +71,7 @@ from approver_gui.ui.coordinator.people.people_dialogs import (
     RemoveKeyDialog,
     ReviewDialog,
     RosterEditDialog,
-    policy_words,
+    policy_text,
 )
 from approver_gui.ui.coordinator.people.people_form import PeopleAction, PeopleChangeDialog
 from approver_gui.ui.coordinator.people.roster_repair import offer_join, offer_removal
@@ -99,30 +99,30 @@ class PolicyPanel(Panel):
         super().__init__("read")
         self._page = page
         self._context = page.context
-        keeper = self._context.keeper
+        roster_file = self._context.roster_file
         journal = self._context.journal
         self._changing = PolicyEditor(
-            keeper, journal, self._context.clock, self._context.drives
+            roster_file, journal, self._context.clock, self._context.drives
         )
         self._files: list[tuple[str, bytes]] = []
-        self._words = Label(wrap=True)
+        self._message_label = Label(wrap=True)
         self.add = button(tr("Add approvals..."), self.add_approvals)
         self.change = button(tr("Change policy..."), self.change_policy)
         title = Label(tr("Approval policy (in addition to the quorum)"), role="strong")
         self._sent = Label(wrap=True)
         self._sent.hide()
-        column = vbox(None, title, self._words, self._sent, spacing=4)
+        column = vbox(None, title, self._message_label, self._sent, spacing=4)
         margin = (14, 10, 14, 10)
         self.setLayout(hbox(column, self.add, self.change, spacing=12, margin=margin, grows=0))
 
     def show_roster(self, roster: Roster) -> None:
         terms = present_terms(roster)
-        text = policy_words(roster.policy)
+        text = policy_text(roster.policy)
         if roster.steps and not terms.is_free:
             template = tr("Policy number {number}. Any change needs {count} approvals.")
             more = template.format(number=roster.policy_number, count=terms.to_change)
             text = f"{text} {more}"
-        self._words.show_text(text)
+        self._message_label.show_text(text)
         self.add.setVisible(self._needs_approvals())
         self.setAccessibleName(text)
 
@@ -134,28 +134,30 @@ class PolicyPanel(Panel):
                 file=PurePath(request.text("file")).name,
                 words=first_words(bytes.fromhex(request.text("rules_sha256"))),
             )
-        self._sent.tell(text)
+        self._sent.show_or_hide(text)
         self.setAccessibleDescription(window_text(text))
 
     def _needs_approvals(self) -> bool:
-        has_cluster = self._context.keeper.cluster is not None
+        has_cluster = self._context.roster_file.cluster is not None
         return has_cluster and not present_terms(self._page.roster).is_free
 
     def change_policy(self) -> None:
         """Open the dialog for editing the policy or proposing a change for approval."""
         self.open_change_dialog(self._page.roster)
 
-    def open_change_dialog(self, kept: Roster) -> None:
+    def open_change_dialog(self, stored_roster: Roster) -> None:
         state = self._context.state
-        to_change = present_terms(kept).to_change if self._needs_approvals() else 0
+        to_change = present_terms(stored_roster).to_change if self._needs_approvals() else 0
         username = state.user.username if isinstance(state, LoggedIn) else ""
-        dialog = PolicyDialog(kept.policy, kept, self, to_change=to_change, requester=username)
+        dialog = PolicyDialog(
+            stored_roster.policy, stored_roster, self, to_change=to_change, requester=username
+        )
         self._page.show_cost(dialog, lambda: PolicyEdit(dialog.entered_values()))
         dialog.open_for(partial(self._take, dialog))
 
     def _take(self, dialog: PolicyDialog, policy: Policy) -> None:
-        kept = self._page.roster
-        gets_number = not kept.steps and policy == kept.policy
+        stored_roster = self._page.roster
+        gets_number = not stored_roster.steps and policy == stored_roster.policy
         if self._needs_approvals() and not gets_number:
             self._ask(dialog, policy)
         else:
@@ -165,7 +167,7 @@ class PolicyPanel(Panel):
         name = f"rules-{self._page.roster.policy_number + 1}.unsigned.json"
         path = ask_new_file(dialog, tr("Save the file for the approvers"), name)
         if path is None:
-            dialog.go_on()
+            dialog.finish_step()
             return
         proposal = policy_request(policy, self._context.state, dialog.reason.text())
         proposal = replace(proposal, requester=dialog.asked_by.text())
@@ -209,7 +211,7 @@ class PolicyPanel(Panel):
         if dialog:
             self._update_dialog(dialog, read)
         else:
-            self._context.worker.run(read, self._open, self._page.trouble.show_trouble)
+            self._context.worker.run(read, self._open, self._page.message_bar.show_error)
 
     def _update_dialog(
         self, dialog: PolicyApprovalsDialog, read: Callable[[], PolicyApprovals]
@@ -261,16 +263,16 @@ class TeamPage(FileDropPage):
         super().__init__()
         self.context = context
         self.changing = ChangeController(context)
-        self.people = RosterChanges(context.keeper)
+        self.people = RosterChanges(context.roster_file)
         self.overview = PeopleOverview()
-        self._kept: Roster | None = None
+        self._stored_roster: Roster | None = None
         self._report = PeopleReport(self.overview)
         self._unfinished: UnfinishedChange | None = None
         self._chosen = ""
         self._chosen_key: str | None = None  # None while a person is selected
         self._is_read = False  # whether the roster has been loaded, or has failed to load
         self._rows_done = 0
-        self._cluster = context.keeper.cluster
+        self._cluster = context.roster_file.cluster
         self._basis: tuple[object, ...] = ()  # the values that the overview was built from
         self._checker = Worker(self)  # checking a large roster would block the window
         self._previewer = Worker(self)
@@ -278,7 +280,7 @@ class TeamPage(FileDropPage):
         self._list = ScrollArea(PageStack(self._content))  # the tables shrink before it scrolls
         self.stack = PageStack(self._list)
         vbox(self, self.stack)
-        self.trouble = MessageBar()
+        self.message_bar = MessageBar()
         self._create_tables()
         self._create_session_row()
         self._lay_out()
@@ -303,7 +305,7 @@ class TeamPage(FileDropPage):
         self.quorum_bar.arranged.connect(self._select_chosen)
         text = tr("Only keys whose owner or users have logged in on this computer are listed.")
         self.unlisted = Label(text, role="muted", wrap=True)
-        self.key_panel = KeyPanel(self.context, self.trouble)
+        self.key_panel = KeyPanel(self.context, self.message_bar)
         self.panel = PersonPanel(can_change=self.context.recognition is not None)
         actions: tuple[Callable[[RosterUser], None], ...] = (
             *(
@@ -312,7 +314,7 @@ class TeamPage(FileDropPage):
             ),
             *(self.register, self.add_key, self.name_person, self.remove_key),
         )
-        for pressed, action in zip(self.panel.acts, actions, strict=True):
+        for pressed, action in zip(self.panel.buttons, actions, strict=True):
             pressed.clicked.connect(partial(self._do_with_chosen, action))
         keys = vbox(None, self.quorum_bar, self.quorums, self.unlisted, spacing=6)
         people = vbox(None, self.bar, self.table, spacing=6, grows=1)
@@ -329,7 +331,7 @@ class TeamPage(FileDropPage):
         self.cluster = ClusterDetails(self.context)
         self.details = Disclosure(tr("Cluster details"), self.cluster)
         if self.cluster.tokens.bar:
-            self.cluster.tokens.bar.report_to(self.said, self.trouble)
+            self.cluster.tokens.bar.report_to(self.status_changed, self.message_bar)
         links = (self.connect_button, self.refresh, self.details)
         self._session_row = hbox(self._reported, *links, spacing=12, grows=0)
 
@@ -344,10 +346,10 @@ class TeamPage(FileDropPage):
         self.warnings = MessagePanel("doubt")
         self._answers = WarningAnswers(self.context)
         self._answers.answered.connect(self.read)
-        self._answers.failed.connect(self.trouble.add_trouble)
+        self._answers.failed.connect(self.message_bar.add_error)
         self._answers.registration_asked.connect(self._register_again)
-        self.go_on = button(tr("Continue the change"), self._continue, role="primary")
-        self.unfinished = MessagePanel("doubt", acts=(self.go_on,))
+        self.continue_button = button(tr("Continue the change"), self._continue, role="primary")
+        self.unfinished = MessagePanel("doubt", buttons=(self.continue_button,))
         text = tr(
             "Log in to the cluster to list its users, then add the public key that each of"
             " them registered. You can also import a previously exported roster."
@@ -358,7 +360,7 @@ class TeamPage(FileDropPage):
         self._importing = self.more.add_button(self.load)
         self.more.add_button(self.export)
         for bar in (self.bar, self.quorum_bar):
-            bar.report_to(self.said, self.trouble)
+            bar.report_to(self.status_changed, self.message_bar)
             self.more.add_button(bar.export_button)
         controls = (self.add, self._add_keys, self.load, self.export, self.more)
         above = FlowLayout(title, *controls, apart=len(controls))
@@ -368,7 +370,13 @@ class TeamPage(FileDropPage):
         )
         self.executor_note = PinnedRosterNote(text, role="muted", wrap=True)
         top = vbox(None, above, self._session_row, self.executor_note, spacing=0)
-        notices = (self.trouble, self.unfinished, self._missed, self.problems, self.warnings)
+        notices = (
+            self.message_bar,
+            self.unfinished,
+            self._missed,
+            self.problems,
+            self.warnings,
+        )
         parts = (top, *notices, self._answers, self.cluster)
         layout = vbox(self._content, *parts, spacing=12, margin=(24, 16, 24, 16))
         layout.addWidget(self._both, 1)
@@ -393,12 +401,12 @@ class TeamPage(FileDropPage):
         context = self.context
         state = self.context.state
         if isinstance(state, SignedOut) or context.connection is None:
-            self.said.emit(tr("Connect to the cluster first"))
+            self.status_changed.emit(tr("Connect to the cluster first"))
             return
         try:
             connection = direct_connection(context.connection, state.known_cluster)
         except RefusedError as error:
-            self.trouble.fail(error)
+            self.message_bar.fail(error)
             return
         dialog = PeopleChangeDialog(
             kind,
@@ -412,7 +420,7 @@ class TeamPage(FileDropPage):
         dialog.executor.setChecked(has_executor(context.connection, state.known_cluster))
         if connection != context.connection:
             text = tr("Admins and newcomers log in without the executor: {connection}")
-            dialog.note(text.format(connection=translate(connection.words())))
+            dialog.note(text.format(connection=translate(connection.label())))
 
         def begin(entered: tuple[PeopleChange, tuple[Sentence, ...]]) -> None:
             change, warnings = entered
@@ -492,12 +500,12 @@ class TeamPage(FileDropPage):
         """Query the cluster, unless a query is running."""
         if not self.refresh.isEnabled():
             return
-        self.trouble.show_trouble(None)
+        self.message_bar.show_error(None)
         self.refresh.setEnabled(False)
 
         def answered(error: ApproverError | None) -> None:
             self.refresh.setEnabled(True)
-            self.trouble.show_trouble(error)
+            self.message_bar.show_error(error)
 
         self.context.do(
             lambda flow: flow.session.read_cluster_state(),
@@ -523,11 +531,11 @@ class TeamPage(FileDropPage):
 
         def keep(roster: Roster) -> None:
             self._keep(roster)
-            self.trouble.add_trouble(next(iter(errors), None), cause="roster")
+            self.message_bar.add_error(next(iter(errors), None), cause="roster")
 
         def failed(error: ApproverError) -> None:
-            self._keep(self._kept)  # The cluster's users and keys are shown anyway.
-            self.trouble.add_trouble(error, cause="roster")
+            self._keep(self._stored_roster)  # The cluster's users and keys are shown anyway.
+            self.message_bar.add_error(error, cause="roster")
 
         errors: list[ApproverError] = []
         if recognition:
@@ -536,7 +544,7 @@ class TeamPage(FileDropPage):
 
     def report_change(self, message: str) -> None:
         """Report a policy change that was saved or adopted, and show its effect."""
-        self.said.emit(message)
+        self.status_changed.emit(message)
         self.read()
 
     def import_roster(self) -> None:
@@ -547,7 +555,7 @@ class TeamPage(FileDropPage):
     def _import(self, path: Path) -> None:
         def failed(error: ApproverError) -> None:
             if not offer_join(self.context, error, path, self.report_change, self):
-                self.trouble.show_trouble(error)
+                self.message_bar.show_error(error)
 
         self.context.do(
             lambda flow: self.people.review_file(flow.session.state, path),
@@ -558,9 +566,10 @@ class TeamPage(FileDropPage):
     def export_roster(self) -> None:
         if path := ask_new_file(self, tr("Export roster"), "roster.json"):
             message = tr("Saved to {path}").format(path=path)
-            self.trouble.show_trouble(None)
+            self.message_bar.show_error(None)
             self._do(
-                lambda _flow: self.people.export(path), lambda _none: self.said.emit(message)
+                lambda _flow: self.people.export(path),
+                lambda _none: self.status_changed.emit(message),
             )
 
     def _do_with_chosen(self, action: Callable[[RosterUser], None], *_clicked: object) -> None:
@@ -573,7 +582,7 @@ class TeamPage(FileDropPage):
         elif self.roster.members:
             self.context.keys_dropped.emit(list(paths))
         else:
-            self.said.emit(tr("Connect to the cluster first"))
+            self.status_changed.emit(tr("Connect to the cluster first"))
 
     def add_key(self, member: RosterUser) -> None:
         title = tr("Open the public key of {user} (PEM)").format(user=member.username)
@@ -620,20 +629,20 @@ class TeamPage(FileDropPage):
             if wanted != [change := entered()]:
                 wanted[:] = [change]
                 job = partial(flow.session.cost, [change])
-                self.context.worker.run(job, if_open(dialog, show), self.trouble.add_trouble)
+                self.context.worker.run(job, if_open(dialog, show), self.message_bar.add_error)
 
         def show(found: Sequence[Consequence]) -> None:
-            dialog.cost.tell(first_lines(warnings_of(found)))
+            dialog.cost.show_or_hide(first_lines(warnings_of(found)))
 
         dialog.edited.connect(ask)
 
     def show_review(self, review: RosterReview) -> None:
         """Ask the user to confirm a change of the roster, and save it."""
-        self.trouble.show_trouble(None)
+        self.message_bar.show_error(None)
         if review.proposed.items:
             self._ask(ReviewDialog(review, self), partial(self.people.accept, review))
         else:
-            self.said.emit(tr("The file contains no changes to the roster"))
+            self.status_changed.emit(tr("The file contains no changes to the roster"))
 
     def _ask[T](self, dialog: TaskDialog, step: Callable[[T, CoordinatorFlow], Roster]) -> None:
         dialog.open_for(lambda value: self.carry_out(dialog, partial(step, value)))
@@ -643,26 +652,26 @@ class TeamPage(FileDropPage):
 
     def finish_change(self, dialog: TaskDialog, roster: Roster) -> None:
         dialog.succeed()
-        self.trouble.show_trouble(None)
+        self.message_bar.show_error(None)
         self._keep(roster)
-        self.said.emit(tr("The roster was changed"))
+        self.status_changed.emit(tr("The roster was changed"))
 
     def _do[T](self, step: Callable[[CoordinatorFlow], T], done: Callable[[T], None]) -> None:
-        self.context.do(step, done, self.trouble.show_trouble)
+        self.context.do(step, done, self.message_bar.show_error)
 
     # --- Roster state ---
 
     def _keep(self, roster: Roster | None) -> None:
-        self._kept = roster
+        self._stored_roster = roster
         self._is_read = True
         self._basis = ()
         self._take()
 
     def _on_state(self) -> None:
         """Reload the roster if another cluster was selected, otherwise update the overview."""
-        cluster = self.context.keeper.cluster
+        cluster = self.context.roster_file.cluster
         before, self._cluster = self._cluster, cluster
-        if cluster != before and self._kept is not None:
+        if cluster != before and self._stored_roster is not None:
             self.read()
         else:
             self._take()
@@ -670,14 +679,14 @@ class TeamPage(FileDropPage):
     def _take(self) -> None:
         """Build the overview again if the roster or the cluster state has changed."""
         state = self.context.state
-        kept = self._kept or _NO_ROSTER
+        stored_roster = self._stored_roster or _NO_ROSTER
         self._render_session()
         if not self._is_read:
             return
         if self.isVisible() and not isinstance(state, SignedOut):
             self._missed.reload()
         basis = (
-            shown(state, kept),
+            shown(state, stored_roster),
             None if isinstance(state, SignedOut) else state.cluster_state,
         )
         if self._basis and all(map(is_, basis, self._basis, strict=True)):
@@ -690,9 +699,9 @@ class TeamPage(FileDropPage):
             self._render()
 
         build = partial(
-            people_report, self.context.recognition, state, kept, self.context.clock()
+            people_report, self.context.recognition, state, stored_roster, self.context.clock()
         )
-        self._checker.run(build, show, self.trouble.add_trouble)
+        self._checker.run(build, show, self.message_bar.add_error)
 
     def showEvent(self, event: QShowEvent) -> None:
         """Reload the roster when the page is shown, in case another program changed it."""
@@ -704,13 +713,13 @@ class TeamPage(FileDropPage):
     def _render(self) -> None:
         members = self.roster.members
         quorums = self.overview.quorums
-        self.problems.tell(first_lines(self.overview.problems, MAX_WARNINGS))
-        self.warnings.tell(
-            first_lines(self.overview.warnings if self._kept else (), MAX_WARNINGS)
+        self.problems.show_or_hide(first_lines(self.overview.problems, MAX_WARNINGS))
+        self.warnings.show_or_hide(
+            first_lines(self.overview.warnings if self._stored_roster else (), MAX_WARNINGS)
         )
         self._answers.show_report(self._report)
-        is_blank = self.context.keeper.cluster is None and self.roster == Roster()
-        has_roster = self._kept is not None and not is_blank
+        is_blank = self.context.roster_file.cluster is None and self.roster == Roster()
+        has_roster = self._stored_roster is not None and not is_blank
         self.policy_panel.show_roster(self.roster)
         self.policy_panel.show_sent_change(self._report.sent_change)
         self.policy_panel.setVisible(has_roster)
@@ -750,7 +759,9 @@ class TeamPage(FileDropPage):
         """Show a change that is not finished. Another one cannot be started meanwhile."""
         change = self.changing.change or (self._unfinished and self._unfinished.change)
         text = tr("Unfinished change: {change}")
-        self.unfinished.tell(text.format(change=translate(change.title())) if change else "")
+        self.unfinished.show_or_hide(
+            text.format(change=translate(change.title())) if change else ""
+        )
         starts = (self.add, self.panel.replace, self.panel.retire, self.panel.register)
         for control in (*starts, self._answers.register):
             control.setEnabled(change is None)

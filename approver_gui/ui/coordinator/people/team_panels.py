@@ -4,9 +4,9 @@
 from PySide6.QtWidgets import QWidget
 
 from approver_gui.flows.cluster.cluster_state import KeyName, number_of
-from approver_gui.flows.files import portable_file_name, write_file
 from approver_gui.flows.people.overview import PeopleOverview, QuorumStatus
-from approver_gui.flows.people.persons import person_words
+from approver_gui.flows.people.persons import person_label
+from approver_gui.flows.user_files import portable_file_name, write_file
 from approver_gui.hsm.types import KeyClass, Role
 from approver_gui.keys.roster import RosterUser
 from approver_gui.text import first_words
@@ -61,14 +61,14 @@ class PersonPanel(ScrollArea):
         self.retire = button(tr("Remove person..."))
         self.remove = button(tr("Remove key..."), role="stop")
         changes = (self.replace, self.retire, self.register)
-        self.acts = (*changes, self.add, self.person, self.remove)
+        self.buttons = (*changes, self.add, self.person, self.remove)
         self.panel = Panel("read")
         title = hbox(self._mark, self._name, self._role, grows=2)
         self.more = MoreMenu()
         self._adding = self.more.add_button(self.add)
         self.more.add_button(self.person)
         self._removing = self.more.add_button(self.remove)
-        buttons = FlowLayout(*self.acts, self.more)
+        buttons = FlowLayout(*self.buttons, self.more)
         top = (title, self._person, self._approves, buttons, Rule())
         key = (self._caption, self._words, self._advice, self.details)
         vbox(self.panel, *top, *key, margin=16)
@@ -86,9 +86,9 @@ class PersonPanel(ScrollArea):
         self._name.show_text(member.username)
         role = member.role or tr("unknown role")
         self._role.show_text(f"{role} \u00b7 {translate(status)}")
-        self._person.tell(translate(person_words(overview.roster, member)))
-        self._approves.tell(translate(overview.explanation(member)))
-        self._facts.tell(details)
+        self._person.show_or_hide(translate(person_label(overview.roster, member)))
+        self._approves.show_or_hide(translate(overview.explanation(member)))
+        self._facts.show_or_hide(details)
         self.details.setVisible(bool(details))
         for part in (self._caption, self._words, self._digest):
             part.setVisible(member.key is not None)
@@ -122,8 +122,8 @@ class PersonPanel(ScrollArea):
         self._adding.setText(self.add.text())
         self._adding.setVisible(not must_add)
         self._removing.setVisible(member.key is not None)
-        self._advice.tell(_key_advice(member) if can_change and needs_key else "")
-        for control in (*self.acts, self.more.link):
+        self._advice.show_or_hide(_key_advice(member) if can_change and needs_key else "")
+        for control in (*self.buttons, self.more.link):
             control.setAccessibleName(f"{control.text()} {member.username}")
 
 
@@ -172,7 +172,7 @@ class KeyPanel(ScrollArea):
             lines.append(
                 tr("For the details and the public key, log in as a user of this key.")
             )
-        self._reserve.tell("\n\n".join(filter(None, lines)))
+        self._reserve.show_or_hide("\n\n".join(filter(None, lines)))
         self._facts.show_text(details)
         self.details.setVisible(bool(details))
         key = status.key if status.key and number_of(status.key) is not None else None
@@ -190,10 +190,10 @@ class KeyPanel(ScrollArea):
         proposed = portable_file_name(f"{name.label or name.short}.pub.pem")
         if path := ask_new_file(self, tr("Save public key"), proposed):
             message = tr("Saved to {path}").format(path=path)
-            self._errors.show_trouble(None)
+            self._errors.show_error(None)
             self._context.do(
                 lambda flow: write_file(path, flow.export_public_key(name)),
-                lambda _none: self._context.said.emit(message),
+                lambda _none: self._context.status_changed.emit(message),
                 self._errors.fail,
             )
 
@@ -201,5 +201,5 @@ class KeyPanel(ScrollArea):
         from approver_gui.ui.coordinator.cluster.address_dialog import show_addresses
 
         if self._key:
-            self._errors.show_trouble(None)
+            self._errors.show_error(None)
             show_addresses(self._context, self._key, self, self._errors.fail)

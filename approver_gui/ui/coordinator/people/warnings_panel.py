@@ -30,7 +30,7 @@ from approver_gui.keys.roster import Roster
 from approver_gui.ui.controls.dialogs import TaskDialog
 from approver_gui.ui.controls.layouts import FlowLayout, vbox
 from approver_gui.ui.controls.theme import tr
-from approver_gui.ui.controls.widgets import button, button_words
+from approver_gui.ui.controls.widgets import button, safe_button_text
 from approver_gui.ui.coordinator.context import CoordinatorContext
 from approver_gui.ui.coordinator.setup.people_stops import doubt_answers
 
@@ -89,7 +89,9 @@ class _StayingDialog(TaskDialog):
         self._accounts = accounts
         self._boxes: dict[str, QCheckBox] = {}
         for account in dict.fromkeys(it.account for it in accounts):
-            self._boxes[account] = self.check_box(button_words(account.lstrip("/")), on=False)
+            self._boxes[account] = self.check_box(
+                safe_button_text(account.lstrip("/")), on=False
+            )
 
     def entered_values(self) -> list[OtherAccount]:
         return [it for it in self._accounts if self._boxes[it.account].isChecked()]

@@ -25,7 +25,7 @@ from approver_gui.ui.controls.layouts import clear, vbox
 from approver_gui.ui.controls.page_stack import scaled
 from approver_gui.ui.controls.panels import MessagePanel
 from approver_gui.ui.controls.theme import tr, translate
-from approver_gui.ui.controls.widgets import Label, button, button_words, captioned
+from approver_gui.ui.controls.widgets import Label, button, captioned, safe_button_text
 from approver_gui.ui.controls.worker import ignore
 from approver_gui.ui.coordinator.setup.cluster_stops import ManualView, WaitingView
 from approver_gui.ui.coordinator.setup.people_stops import (
@@ -87,7 +87,7 @@ class ChangeController(SetupController):
 
     def resume(self) -> None:
         if self._runner:
-            self.drives.look()
+            self.drives.scan()
             self.answer(ignore)
         elif self.change and self.connection:
             self.begin(self.change, self.connection)
@@ -120,7 +120,7 @@ class _ChangePausedView(PausedView):
     def _title(self) -> str:
         return tr("The change is paused")
 
-    def act_words(self) -> str:
+    def button_text(self) -> str:
         return tr("Continue the change")
 
 
@@ -136,33 +136,33 @@ class _ChangePasswordView(PasswordView):
         super().__init__(controller, stop)
         if stop.use is stops.PasswordUse.LISTING:
             skip = controller.people_runner.skip_listing
-            text = tr("{user} cannot log in").format(user=button_words(stop.user.username))
+            text = tr("{user} cannot log in").format(user=safe_button_text(stop.user.username))
             self.footer_buttons = (button(text, lambda: self.answer(lambda _runner: skip())),)
 
 
 class _ChangeReviewView(StopView[stops.ReviewStop]):
     """The warnings that the form could not show, because they were not known yet."""
 
-    act_role = "stop"
+    button_role = "stop"
 
     def __init__(self, controller: ChangeController, stop: stops.ReviewStop) -> None:
         super().__init__(controller, stop, tr("Read the warnings before you continue"))
         self._confirm = controller.people_runner.confirm
         self.reason = QLineEdit(maxLength=MAX_REASON_CHARACTERS)
         self.reason.textChanged.connect(self.changed)
-        self.fill(MessagePanel("doubt", words=first_lines(stop.warnings, len(stop.warnings))))
+        self.fill(MessagePanel("doubt", message=first_lines(stop.warnings, len(stop.warnings))))
         if stop.needs_reason:
             self.first = self.reason
             self.fill(captioned(tr("Reason for continuing"), self.reason))
 
-    def act_words(self) -> str:
+    def button_text(self) -> str:
         return tr("Continue anyway")
 
     def missing_input(self) -> str:
         is_missing = self.stop.needs_reason and not self.reason.text().strip()
         return tr("Enter a reason.") if is_missing else ""
 
-    def act(self) -> None:
+    def run_action(self) -> None:
         confirm = partial(self._confirm, self.reason.text())
         self.answer(lambda _runner: confirm())
 
@@ -171,7 +171,7 @@ class _ExecutorCommandsView(ManualView):
     def _title(self, stop: stops.ManualStop) -> str:
         return tr("Run the commands on the executor's host")
 
-    def act_words(self) -> str:
+    def button_text(self) -> str:
         return tr("I have run the commands")
 
 
@@ -185,7 +185,7 @@ class _ChangeFinishedView(LastView):
         is_whole = all(row.state is not PartState.SKIPPED for row in rows)
         title = tr("The change is complete") if is_whole else tr("Some steps were not done")
         super().__init__(controller, stop, title, about)
-        self.fill(MessagePanel("doubt", words=first_lines(stop.warnings)))
+        self.fill(MessagePanel("doubt", message=first_lines(stop.warnings)))
 
 
 # --- Page ---
@@ -210,7 +210,7 @@ class _StepsCard(Surface):
         self._shown = rows
         done = sum(row.state is PartState.DONE for row in rows)
         heading = tr("Steps done: {done} of {all}").format(done=done, all=len(rows))
-        self._heading.tell(heading if rows else "")
+        self._heading.show_or_hide(heading if rows else "")
         first = max(0, min(done - _ROWS_BEFORE, len(rows) - _MOST_ROWS))
         clear(self._rows)
         for row in rows[first : first + _MOST_ROWS]:

@@ -127,7 +127,7 @@ class PriceDialog(TaskDialog):
             return ""
         return lacking
 
-    def act(self) -> None:
+    def submit(self) -> None:
         self._context.change_settings(self._changed())
         self.succeed()
 
@@ -175,7 +175,7 @@ class TearDownDialog(TaskDialog):
         for caption, lines in parts.items():
             bullets = (Label(f"\u2022 {translate(line)}", wrap=True) for line in lines)
             self.put_above(vbox(None, Label(caption, role="strong"), *bullets, spacing=4))
-        self.put_above(MessagePanel("stop", words=translate(plan.undo())))
+        self.put_above(MessagePanel("stop", message=translate(plan.undo())))
         self.progress = Label(role="muted", wrap=True)
         self.stop = button(tr("Stop waiting"), self._cancelled.set)
         for widget in (self.progress, self.stop):
@@ -186,7 +186,7 @@ class TearDownDialog(TaskDialog):
     def missing_input(self) -> str:
         return cluster_id_hint(self.typed, self._plan.cluster_id)
 
-    def act(self) -> None:
+    def submit(self) -> None:
         self._cancelled.clear()
         self.progress.show_text(tr("Requesting the first deletion..."))
         for widget in (self.progress, self.stop):
@@ -199,7 +199,7 @@ class TearDownDialog(TaskDialog):
     def _report_progress(self, described: ClusterDescription, seconds: float) -> None:
         template = tr("{cluster}: {state}, {hsms} remaining. Waiting for {seconds} s so far...")
         cluster = described.cluster_id
-        hsms = translate(cost.hsm_words(len(described.hsms)))
+        hsms = translate(cost.hsm_count_text(len(described.hsms)))
         text = template.format(
             cluster=cluster, state=described.state, hsms=hsms, seconds=int(seconds)
         )
@@ -210,7 +210,7 @@ class TearDownDialog(TaskDialog):
         if is_gone:
             self.succeed()
             return
-        self.go_on()
+        self.finish_step()
         text = tr(
             "You stopped waiting. Deletions that were already requested will continue. Open"
             " this dialog again to delete what remains."

@@ -58,10 +58,10 @@ class IdQuestionPanel(Surface):
         if question is None:
             return
         self.setEnabled(not self._controller.is_working)
-        self._message.tell(translate(question.message))
-        self._if_same.tell(translate(question.if_same) if question.can_be_same else "")
-        self._if_separate.tell(translate(question.if_separate))
-        self._session_note.tell(_session_note(self._controller.context, question))
+        self._message.show_or_hide(translate(question.message))
+        self._if_same.show_or_hide(translate(question.if_same) if question.can_be_same else "")
+        self._if_separate.show_or_hide(translate(question.if_separate))
+        self._session_note.show_or_hide(_session_note(self._controller.context, question))
         self.same.setVisible(question.can_be_same)
         self.same.setAccessibleDescription(translate(question.if_same))
         self.separate.setAccessibleDescription(translate(question.if_separate))
@@ -81,7 +81,7 @@ class NewIdDialog(TaskDialog):
     """The dialog that asks for a cluster's new ID, and then whether it is the same cluster."""
 
     has_badge = False
-    enter_acts = True
+    enter_submits = True
 
     def __init__(self, controller: SetupController, plan: SetupPlan, parent: QWidget) -> None:
         super().__init__(tr("What is the cluster's ID now?"), tr("Continue"), parent)
@@ -102,14 +102,14 @@ class NewIdDialog(TaskDialog):
             return tr("Copy the ID from the CloudHSM console, such as cluster-abc234.")
         return ""
 
-    def act(self) -> None:
+    def submit(self) -> None:
         new_id = cluster_id_of(self.new_id.text())
-        ports = self._context.office
-        if ports is None:
+        dependencies = self._context.setup_dependencies
+        if dependencies is None:
             raise AssertionError("the window offers no set-up without its ports")
 
         def check() -> tuple[PlanIdChange, IdQuestion | None]:
-            change = PlanIdChange(self._plan, new_id, ports)
+            change = PlanIdChange(self._plan, new_id, dependencies)
             return change, change.question()
 
         self._context.worker.run(check, if_open(self, lambda it: self._ask(*it)), self.fail)

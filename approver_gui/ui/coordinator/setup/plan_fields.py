@@ -190,7 +190,7 @@ class NameChips(QWidget):
         """Add the typed name, if there is one. Returns False if it is invalid."""
         name = self.field.text().strip()
         error = self._check(name) if name else ""
-        self.error.tell(error)
+        self.error.show_or_hide(error)
         self.field.setAccessibleDescription(error)
         if not error:
             self.field.clear()

@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QWidget
 
 from approver_gui.flows.ceremony.model import LoggedIn
 from approver_gui.flows.cluster.cluster_connection import Connection
-from approver_gui.flows.setup.cost import hsm_words, price_of
+from approver_gui.flows.setup.cost import hsm_count_text, price_of
 from approver_gui.flows.setup.facts import SetupFacts
 from approver_gui.flows.setup.flow import CaInfo, authority_manager
 from approver_gui.flows.setup.plan import SetupPlan
@@ -107,7 +107,7 @@ class CostCard(Surface):
         amount = f"{price.currency} {locale.toString(int(estimate.per_month))}"
         hourly = price.per_hsm_hour + Decimal("0.00")  # at least two decimal places
         basis = tr("{hsms} at {currency} {price} per hour each").format(
-            hsms=translate(hsm_words(estimate.hsms)),
+            hsms=translate(hsm_count_text(estimate.hsms)),
             currency=price.currency,
             price=f"{hourly:f}".replace(".", locale.decimalPoint()),
         )
@@ -117,7 +117,7 @@ class CostCard(Surface):
         self._unit.show_text(tr("per month") if estimate.is_real else "")
         self._basis.show_text(basis)
         self._amount.setAccessibleDescription(f"{self._unit.text()} {basis}".strip())
-        self.setToolTip(translate(price.words()))
+        self.setToolTip(translate(price.message()))
 
 
 class StartDialog(TaskDialog):
@@ -248,7 +248,7 @@ class PlanPage(Page):
 
     def show_draft(self, draft: PlanDraft) -> None:
         """Show a draft that has not been started, such as one from an earlier version."""
-        self.error.show_trouble(None)
+        self.error.show_error(None)
         self._render(PlanState(draft))
 
     def use_connection(self, connection: Connection) -> None:
@@ -267,7 +267,7 @@ class PlanPage(Page):
 
     def _on_open(self) -> None:
         def show(draft: PlanDraft) -> None:
-            self.error.show_trouble(None)
+            self.error.show_error(None)
             self._check(PlanState(draft, is_from_file=True))
             if self.state.custom_commands():
                 self.form.host_settings.set_open(True)
@@ -281,10 +281,10 @@ class PlanPage(Page):
         if path := ask_new_file(self, tr("Save the plan"), PLAN_FILE):
             draft = self.draft
             message = tr("Saved to {path}").format(path=path)
-            self.error.show_trouble(None)
+            self.error.show_error(None)
             self._context.worker.run(
                 lambda: save_plan(draft.plan(), path),
-                lambda _none: self.said.emit(message),
+                lambda _none: self.status_changed.emit(message),
                 self.error.fail,
             )
 
@@ -294,19 +294,21 @@ class PlanPage(Page):
     # --- Issuing CAs ---
 
     def _authority_lister(self) -> Callable[[], Sequence[CaInfo]]:
-        ports = self._context.office
-        return lambda: authority_manager(ports).inventory().ca_infos if ports else ()
+        dependencies = self._context.setup_dependencies
+        return lambda: (
+            authority_manager(dependencies).inventory().ca_infos if dependencies else ()
+        )
 
     def read_authorities(self, *, chooses_new: bool = False) -> None:
         def show(authorities: Sequence[CaInfo]) -> None:
             self._render(self.state.with_authorities(authorities, chooses_new=chooses_new))
 
-        self._context.worker.run(self._authority_lister(), show, self.error.add_trouble)
+        self._context.worker.run(self._authority_lister(), show, self.error.add_error)
 
     def _open_authorities(self, imports: bool) -> None:
-        if ports := self._context.office:
+        if dependencies := self._context.setup_dependencies:
             reload = partial(self.read_authorities, chooses_new=imports)
-            dialog = AuthoritiesDialog(self._context, ports, reload, self)
+            dialog = AuthoritiesDialog(self._context, dependencies, reload, self)
             dialog.open()
             if imports:
                 dialog.bring.click()
@@ -320,19 +322,19 @@ class PlanPage(Page):
     def _check(self, state: PlanState) -> None:
         """Show a state, and start its checks unless they are current or already running."""
         draft = state.draft
-        ports = self._context.office
+        dependencies = self._context.setup_dependencies
         session = self._context.state
         lists = draft.where is ClusterLocation.EXISTING and not (
             draft.is_rehearsal or state.running
         )
-        if ports and lists and self._listed != (draft.region, draft.profile):
+        if dependencies and lists and self._listed != (draft.region, draft.profile):
             self._listed = draft.region, draft.profile
             self._checker.run(
-                lambda: [cluster.cluster_id for cluster in list_clusters(draft, ports)],
+                lambda: [cluster.cluster_id for cluster in list_clusters(draft, dependencies)],
                 self.form.cluster_id.suggest,
                 ignore,  # the check of AWS access reports the same error
             )
-        if ports and state.needs_checks and state.inputs != state.pending:
+        if dependencies and state.needs_checks and state.inputs != state.pending:
             is_connected = self._context.connection == draft.connection()
             keys = (
                 session.cluster_state.keys
@@ -341,7 +343,7 @@ class PlanPage(Page):
             )
             self._render(state := replace(state, pending=state.inputs))
             self._checker.run(  # only now, because a running job slows down rendering
-                partial(state.run_checks, ports, keys), self._take, self.error.fail
+                partial(state.run_checks, dependencies, keys), self._take, self.error.fail
             )
         elif state is not self.state:
             self._render(state)

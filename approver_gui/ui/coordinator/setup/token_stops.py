@@ -72,7 +72,7 @@ class TokenView[TokenStop: stops.RegistrationStop | stops.ApprovalsStop](StopVie
     def show_stop(self, stop: TokenStop) -> None:
         token = stop.token
         status = token_status(stop)
-        self.problem.show_trouble(token.problem)
+        self.problem.show_error(token.problem)
         self.card.show_status(status, lacks_replies=False)
         highlight(self.card.next_actions, status.next_action)
         drives = self.controller.drives.media
@@ -101,7 +101,7 @@ class TokenView[TokenStop: stops.RegistrationStop | stops.ApprovalsStop](StopVie
         if paths:
             self.controller.offer_files(paths)
 
-    def act_words(self) -> str:
+    def button_text(self) -> str:
         return tr("Request a new token") if self.stop.token.is_expired else ""
 
     def note(self) -> str:
@@ -111,7 +111,7 @@ class TokenView[TokenStop: stops.RegistrationStop | stops.ApprovalsStop](StopVie
             return tr("Approvals in this folder still count after a pause.")
         return tr("Pausing or closing the window cancels this token.")
 
-    def act(self) -> None:
+    def run_action(self) -> None:
         self.answer(lambda runner: runner.replace_token())
 
 
@@ -143,15 +143,17 @@ class RegistrationView(TokenView[stops.RegistrationStop]):
         phrase.show_digest(stop.key_fingerprint or stop.token.digest)
         super().__init__(controller, stop, title.format(user=stop.user.username), phrase)
         introduce(self, stop)
-        self.about.tell(about)
-        warnings = [MessagePanel("stop", words=translate(stop.warning))] if stop.warning else []
+        self.about.show_or_hide(about)
+        warnings = (
+            [MessagePanel("stop", message=translate(stop.warning))] if stop.warning else []
+        )
         key = None if stop.warning else stop.key_fingerprint
         fingerprint = [fingerprint_view(key)] if key else []
         self.fill(phrase, *fingerprint, *warnings, self.problem, self.card)
         self.card.setVisible(not stop.key_fingerprint)
         phrase.setVisible(not stop.warning)
         if key:
-            differ = button(tr("The words differ"), super().act)
+            differ = button(tr("The words differ"), super().run_action)
             self.footer_buttons = (*self.footer_buttons, differ)
 
     def show_stop(self, stop: stops.RegistrationStop) -> None:
@@ -166,14 +168,14 @@ class RegistrationView(TokenView[stops.RegistrationStop]):
         )
         return is_same_key and super().accepts(stop)
 
-    def act_words(self) -> str:
+    def button_text(self) -> str:
         if self.stop.warning:
             return tr("Request a new token")
-        return tr("Register key") if self.stop.key_fingerprint else super().act_words()
+        return tr("Register key") if self.stop.key_fingerprint else super().button_text()
 
-    def act(self) -> None:
+    def run_action(self) -> None:
         if self.stop.token.is_expired or self.stop.warning:
-            super().act()
+            super().run_action()
         else:
             self.answer(lambda runner: runner.register_key())
 
@@ -198,7 +200,7 @@ class ApprovalsView(TokenView[stops.ApprovalsStop]):
         needs_sheet = isinstance(stop.tally, ApprovalCount) and stop.tally.policy.requires_sheet
         start = "" if needs_sheet else stop.token.start
         self.phrase.show_digest(stop.token.digest, token_start=start)
-        self.about.tell(about)
+        self.about.show_or_hide(about)
         self._anyway = button(tr("Execute anyway..."), self._confirm)
         self.footer_buttons = (*self.footer_buttons, self._anyway)
         self.card.show_code.triggered.connect(self._show_code)
@@ -216,8 +218,8 @@ class ApprovalsView(TokenView[stops.ApprovalsStop]):
         remedy = remedy_of(stop.findings.objections if stop.findings else ())
         self._anyway.setVisible(remedy in (Remedy.SHOW, Remedy.REASON))
 
-    def act_words(self) -> str:
-        return tr("Request a new token") if self.stop.rejections else super().act_words()
+    def button_text(self) -> str:
+        return tr("Request a new token") if self.stop.rejections else super().button_text()
 
     def _confirm(self) -> None:
         def execute(clearance: Clearance) -> None:

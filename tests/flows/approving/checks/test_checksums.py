@@ -82,7 +82,7 @@ def own_file(approver, name, data):
 
 
 def comparisons(approver):
-    return [act for act in approver.acts() if act.startswith("checksum")]
+    return [event for event in approver.event_names() if event.startswith("checksum")]
 
 
 @pytest.mark.parametrize(

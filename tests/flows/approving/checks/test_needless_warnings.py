@@ -182,10 +182,10 @@ def test_public_key_is_compared_with_the_last_fingerprint_after_a_sharing(approv
     assert f"{signed.opened.judged_at:%H:%M:%S}" in text(open_token(approver, key=new), "S12")
 
 
-@pytest.mark.parametrize(("name", "kept"), [("user9", 3), ("user3", 2), ("user3", 3)])
-def test_p1_shows_the_words_of_a_new_changed_or_second_key(name, kept):
+@pytest.mark.parametrize(("name", "stored"), [("user9", 3), ("user3", 2), ("user3", 3)])
+def test_p1_shows_the_words_of_a_new_changed_or_second_key(name, stored):
     person = replace(people()[0], username=name, fingerprint=b"\xab" * 32)
-    change = a_change(after=replace(terms(STRICT), people=(person, *people()[:kept])))
+    change = a_change(after=replace(terms(STRICT), people=(person, *people()[:stored])))
     finding = next(policy.check_change(change, ISSUED_AT))
     assert (finding.check_id, finding.mark) == ("P1", "doubt")
     assert str(finding.words).endswith(f"phone. {name}: {first_words(person.fingerprint)}.")

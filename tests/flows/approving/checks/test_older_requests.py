@@ -8,8 +8,8 @@ from tests.flows.approving.payment_attempts import (
     NEW_AMOUNT,
     SALARIES,
     PaymentApprover,
+    message_of,
     send_payments,
-    words_of,
 )
 from tests.flows.approving.reviews import flagged_checks, withdraw_review
 from tests.flows.harness import ACKNOWLEDGED
@@ -35,7 +35,7 @@ def test_older_request_warns_if_the_newer_one_is_accepted(approver, requests):
     opened = approver.restart().open(older)
 
     assert flagged_checks(opened) == {"S10"}
-    assert "If newer.csv was signed" in words_of(opened, "S10")
+    assert "If newer.csv was signed" in message_of(opened, "S10")
     with pytest.raises(RefusedError):
         approver.approve(opened)
     assert [*approver.flow.awaiting_token()] == [acceptance]
@@ -52,7 +52,7 @@ def test_newer_request_warns_if_the_older_one_is_accepted(approver, requests):
     opened = approver.flow.open(newer)
 
     assert flagged_checks(opened) == {"S10"}
-    assert "Resembles older.csv: accepted at" in words_of(opened, "S10")
+    assert "Resembles older.csv: accepted at" in message_of(opened, "S10")
     approver.approve(opened, ACKNOWLEDGED)
     assert len(approver.flow.awaiting_token()) == 1
 
@@ -64,5 +64,5 @@ def test_older_request_has_no_warning_if_the_newer_acceptance_is_withdrawn(appro
 
     opened = approver.flow.open(older)
 
-    assert "Resembles newer.csv: acceptance withdrawn" in words_of(opened, "S10")
+    assert "Resembles newer.csv: acceptance withdrawn" in message_of(opened, "S10")
     assert not flagged_checks(opened)

@@ -10,14 +10,14 @@ import pytest
 from approver_gui.errors import RefusedError
 from approver_gui.flows.approving.profiles.earlier_payloads import EarlierPayloads
 from tests.flows.approving.operation import DESPITE_FINDINGS, Request, open_next
-from tests.flows.harness import Harness
+from tests.flows.harness import ApproverHarness
 from tests.keys.stand_ins import secret
 from tests.payloads.real_life import SUPPLIERS, payments
 
 REFERENCE = "0x220d"
 
 
-def open_payments(approver: Harness, count: int):
+def open_payments(approver: ApproverHarness, count: int):
     return open_next(approver, Request(payments(SUPPLIERS[:count]), f"{count}.xml"))
 
 
@@ -84,7 +84,7 @@ def test_each_entry_is_synced_before_the_next_step_of_an_approval(approver, monk
         real(descriptor)
         path = approver.journal.path
         if path.exists() and os.path.samestat(os.fstat(descriptor), path.stat()):
-            synced.append((approver.acts()[-1], len(approver.store.signed)))
+            synced.append((approver.event_names()[-1], len(approver.store.signed)))
 
     monkeypatch.setattr(os, "fsync", fsync)
     opened = flow.open(Request(payments(SUPPLIERS)).write_to(approver.drive / "1", 1))

@@ -63,7 +63,7 @@ def test_reply_is_the_signed_request_and_contains_no_token_signature(approver):
     assert reply.body == signed.opened.token.body
     assert a_key().public.verify_sheet(operation_file.encoding(reply.body), signature.signature)
     assert approver.store.signed == []
-    assert JournalEvent.TOKEN_SIGNED not in approver.acts()
+    assert JournalEvent.TOKEN_SIGNED not in approver.event_names()
     answer = content_of(answer_to(signed)).answer
     assert reply.digest.startswith(answer.token)
     assert answer.signatures == (signature.signature,)
@@ -107,7 +107,7 @@ def test_review_period_is_checked(approver, life, wait, mark):
 def test_note_that_contains_the_passphrase_is_refused(approver):
     with pytest.raises(RefusedError):
         accept_request(approver, note=PASSPHRASE)
-    assert JournalEvent.REQUEST_ACCEPTED not in approver.acts()
+    assert JournalEvent.REQUEST_ACCEPTED not in approver.event_names()
 
 
 # --- Confirmation ---
@@ -192,12 +192,12 @@ def test_unrelated_token_for_the_same_key_is_not_compared_with_the_review(approv
 
 def test_expired_review_is_not_used_and_its_payload_is_deleted(approver):
     accept_request(approver)
-    kept = approver.folder / "reviewed"
-    assert [path.read_bytes() for path in kept.iterdir()] == [VALID_PAYMENTS]
+    stored = approver.folder / "reviewed"
+    assert [path.read_bytes() for path in stored.iterdir()] == [VALID_PAYMENTS]
     approver.clock.move(days=7)
     opened = open_token(approver)
     assert (opened.review, marks_of(opened, "V2")) == (None, ["note"])
-    assert list(kept.iterdir()) == []
+    assert list(stored.iterdir()) == []
 
 
 def test_altered_copy_of_the_payload_is_not_shown(approver):

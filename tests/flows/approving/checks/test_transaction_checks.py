@@ -55,7 +55,7 @@ def test_valid_transaction_opens_from_any_of_its_files_with_only_a_new_payee_war
 
 @pytest.mark.parametrize("opened_part", [1, 2])
 @pytest.mark.parametrize(
-    ("sheet", "words"),
+    ("sheet", "message"),
     [
         (THREE.sheet(2, digest="00" * 32), "digest for signature 2 is not the one"),
         (THREE.sheet(2, digest=THREE.digests[0].hex()), "digest for signature 2"),
@@ -70,13 +70,13 @@ def test_valid_transaction_opens_from_any_of_its_files_with_only_a_new_payee_war
     ],
 )
 def test_one_incorrect_sheet_is_a_stop_for_the_whole_transaction(
-    approver, opened_part, sheet, words
+    approver, opened_part, sheet, message
 ):
     paths = THREE.write(approver.drive)
     THREE.write_part(approver.drive, 2, sheet)
     opened = approver.flow.open(paths[opened_part - 1])
     assert problems(opened)["X1"] == "stop"
-    assert words in f"X1 {stops(opened)}"
+    assert message in f"X1 {stops(opened)}"
     with pytest.raises(RefusedError):
         approver.approve(opened, ACKNOWLEDGED)
     assert not approver.store.signed
@@ -90,7 +90,7 @@ def test_sheets_that_all_understate_the_number_of_parts_are_a_stop(approver):
 
 
 @pytest.mark.parametrize(
-    ("arguments", "fingerprint", "words"),
+    ("arguments", "fingerprint", "message"),
     [
         ({}, None, "does not match the key fingerprint"),
         ({}, COSIGNER.fingerprint, "does not match the key fingerprint"),
@@ -98,13 +98,13 @@ def test_sheets_that_all_understate_the_number_of_parts_are_a_stop(approver):
         ({"public_key": "02"}, KEY.fingerprint, "not a compressed point"),
     ],
 )
-def test_public_key_must_match_the_key_fingerprint(approver, arguments, fingerprint, words):
+def test_public_key_must_match_the_key_fingerprint(approver, arguments, fingerprint, message):
     transaction = replace(
         ether_transaction(), changes={"key": replace(TREASURY, fingerprint=fingerprint)}
     )
     (path,) = transaction.write(approver.drive)
     transaction.write_part(approver.drive, 1, transaction.sheet(**arguments))
-    assert words in stops(approver.flow.open(path))
+    assert message in stops(approver.flow.open(path))
 
 
 @pytest.mark.parametrize("ending", [".json", ".sheet.json"])

@@ -72,8 +72,8 @@ def stored(journal):
     return {path.stem for path in journal.path.with_name("replies").iterdir()}
 
 
-def recorded(journal, act):
-    return [dict(entry.facts) for entry in journal.find(act)]
+def recorded(journal, event):
+    return [dict(entry.facts) for entry in journal.find(event)]
 
 
 # --- Rejections ---

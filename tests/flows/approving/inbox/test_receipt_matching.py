@@ -17,14 +17,14 @@ from tests.flows.approving.receipts import (
     with_other_sheet,
     write_request,
 )
-from tests.flows.harness import Harness
+from tests.flows.harness import ApproverHarness
 
 P256_ORDER = 0xFFFFFFFF00000000FFFFFFFFFFFFFFFFBCE6FAADA7179E84F3B9CAC2FC632551
 
 
 @pytest.fixture
 def approver(tmp_path):
-    return Harness(tmp_path)
+    return ApproverHarness(tmp_path)
 
 
 def problems(match):

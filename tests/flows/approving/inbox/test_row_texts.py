@@ -51,11 +51,11 @@ def at(minute):
     return None if minute is None else NOW + timedelta(minutes=minute)
 
 
-def entry(act, minute, digest=T1, **facts):
+def entry(event, minute, digest=T1, **facts):
     """Return a journal entry. A fact that is None is omitted."""
     facts = {"digests": (digest,), **LABELS, **facts}
     given = {name: value for name, value in facts.items() if value is not None}
-    return Entry(1000 + minute, at(minute), act, given, "", "")
+    return Entry(1000 + minute, at(minute), event, given, "", "")
 
 
 def accepted(minute, digest=R1, until=500, **facts):
@@ -80,8 +80,8 @@ def token(digest=T1, until=5, folder=FOLDER, **changes):
     return replace(file, sender="carol", **changes)
 
 
-def request(digest=R1, until=500, made=-60, **changes):
-    return token(digest, until, is_request=True, made_at=at(made), **changes)
+def request(digest=R1, until=500, created_at=-60, **changes):
+    return token(digest, until, is_request=True, made_at=at(created_at), **changes)
 
 
 def receipt(digest=T1, name="receipt.json", folder=FOLDER, content=CONTENT, **changes):
@@ -276,10 +276,10 @@ def test_acceptance_offers_its_newest_token_although_it_has_expired(untils, newe
     )
 
 
-@pytest.mark.parametrize(("made", "note"), [(-71, "NO_TOKEN"), (-70, "TOKEN_EXPIRED")])
-def test_acceptance_ignores_a_token_from_before_its_request(made, note):
+@pytest.mark.parametrize(("created_at", "note"), [(-71, "NO_TOKEN"), (-70, "TOKEN_EXPIRED")])
+def test_acceptance_ignores_a_token_from_before_its_request(created_at, note):
     review = accepted(-50, requested_at=utc(at(-70)))
-    assert notes(review, token(until=-60, made_at=at(made))) == [note]
+    assert notes(review, token(until=-60, made_at=at(created_at))) == [note]
 
 
 def test_expired_token_does_not_hide_a_valid_one():
@@ -437,7 +437,7 @@ def test_token_is_not_offered_after_its_replacement_was_signed():
     ],
 )
 def test_request_is_offered_unless_a_later_token_has_answered_it(events, is_offered):
-    assert ("OPEN" in notes(*events, request(made=-60))) is is_offered
+    assert ("OPEN" in notes(*events, request(created_at=-60))) is is_offered
 
 
 def test_opened_file_that_is_neither_a_token_nor_a_request_is_listed_until_it_is_read():
@@ -671,7 +671,7 @@ UNLABELLED = partial(signed, operation_id=None)
         ([UNLABELLED(-9, file=f"/media/{ID2}-token-1.json")], {"b1": ID2}),
         ([UNLABELLED(-9), request(folder=DRIVE)], {"a1": T1[:8], "b1": T1[:8]}),
         ([UNLABELLED(-70), request(folder=DRIVE)], {"a1": ID, "b1": T1[:8]}),
-        ([UNLABELLED(-9), request(made=None)], {"a1": ID, "b1": T1[:8]}),
+        ([UNLABELLED(-9), request(created_at=None)], {"a1": ID, "b1": T1[:8]}),
         ([signed(-9), request(R2, folder=FOLDER2)], {"a2": ID2, "b1": ID}),
         ([UNLABELLED(-9), token(T2, made_at=at(-60))], {"b1": ID, "b2": ID}),
         (

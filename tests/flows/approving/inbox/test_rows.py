@@ -222,7 +222,7 @@ def test_receipt_for_a_token_that_only_others_approved_is_recorded_once(approver
     approver.receipt(approver.open_token())
     for places in ([approver.drive], [approver.drive], []):
         assert approver.notes(*places) == [("DONE", "OTHERS")]
-    assert approver.acts().count("receipt_noted") == 1
+    assert approver.event_names().count("receipt_noted") == 1
     assert problems(approver.open_token(2))["V5"] == "doubt"
 
 
@@ -258,7 +258,7 @@ def test_last_decision_determines_whether_a_matching_receipt_is_a_warning(
     path = approver.operation / "0123abcd.receipt.json"
     path.write_bytes(dump(a_receipt(saved.signed.token, saved.signed.sheet)))
     expected = ("REVIEW", "OVERRIDDEN") if is_rejected_last else ("DONE", "MATCHED")
-    assert (approver.notes(approver.drive), approver.acts()[-1]) == (
+    assert (approver.notes(approver.drive), approver.event_names()[-1]) == (
         [expected],
         "receipt_matched",
     )
@@ -270,7 +270,7 @@ def test_receipt_from_before_a_request_does_not_end_its_acceptance(approver):
     sheet = a_sheet(token, key=SHEET_KEY, made_at=approver.clock() - timedelta(days=30))
     (approver.drive / "old.receipt.json").write_bytes(dump(a_receipt(token, new(sheet))))
     assert approver.notes(approver.drive) == [("CONFIRM", "NO_TOKEN")]
-    assert approver.acts()[-1] == "receipt_noted"
+    assert approver.event_names()[-1] == "receipt_noted"
 
 
 def test_entry_restored_from_windows_is_listed_with_its_file_name_and_id(approver):

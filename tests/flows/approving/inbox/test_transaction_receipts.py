@@ -77,7 +77,7 @@ def test_receipt_check_refuses_the_signed_transaction_and_names_the_unsigned_fil
 
 @pytest.mark.long
 @pytest.mark.parametrize(
-    ("changes", "words"),
+    ("changes", "message"),
     [
         ({"signature": b""}, "does not verify"),
         ({"public_pem": b""}, "does not verify"),
@@ -93,11 +93,11 @@ def test_receipt_check_refuses_the_signed_transaction_and_names_the_unsigned_fil
         ),
     ],
 )
-def test_changed_receipt_is_a_stop_even_without_the_file(approver, changes, words):
+def test_changed_receipt_is_a_stop_even_without_the_file(approver, changes, message):
     receipt = replace(approve_for_receipts(approver)[0], **changes)
     result = verify(approver, receipt, None)
     assert problems(result) == problems(match(approver, receipt)) == {"Q4": "stop"}
-    assert words in result.summary
+    assert message in result.summary
 
 
 @pytest.mark.long

@@ -19,7 +19,7 @@ from tests.flows.approving.history import (
     salary_file,
 )
 from tests.flows.approving.operation import Request, open_next, write_payload
-from tests.flows.harness import ACKNOWLEDGED, Harness
+from tests.flows.harness import ACKNOWLEDGED, ApproverHarness
 from tests.payloads.real_life import SUPPLIERS, a_policy, due_on, iban, payments, to_be_signed
 from tests.systems import has_mode
 
@@ -28,7 +28,7 @@ pytestmark = pytest.mark.long
 RELEASED = DATA_FOLDER / "released-payloads.json"
 
 
-def approve(approver: Harness, name: str, payload: bytes, **changes: object) -> None:
+def approve(approver: ApproverHarness, name: str, payload: bytes, **changes: object) -> None:
     """Approve a payload despite any warnings, then advance the clock by a second."""
     approver.approve(open_next(approver, Request(payload, name, sheet=changes)), ACKNOWLEDGED)
     approver.clock.move(seconds=1)
@@ -39,7 +39,7 @@ def invoiced(rows, month: str) -> bytes:
     return due_on(payments([(*row[:4], "") for row in rows]), f"2026-{month}-16")
 
 
-def compared(approver: Harness, payload: bytes, **changes: object) -> Comparison:
+def compared(approver: ApproverHarness, payload: bytes, **changes: object) -> Comparison:
     return open_next(approver, Request(payload, sheet=changes)).attached_sheet.compared
 
 
@@ -149,10 +149,10 @@ def test_damaged_history_of_an_older_version_is_reported_until_it_is_deleted(app
 
 def test_malformed_payee_hashes_in_history_do_not_block_comparison(approver):
     (path,) = (DATA_FOLDER / "released-approver-0.2.0/payloads").iterdir()
-    kept = json.loads(path.read_text())
-    for payload in kept["payloads"]:
+    stored = json.loads(path.read_text())
+    for payload in stored["payloads"]:
         payload["payees"] = {"": "", "a": "b", "c": "d" * 17}
-    install_old_history(approver, json.dumps(kept).encode())
+    install_old_history(approver, json.dumps(stored).encode())
     assert compared(approver, salary_file(count=12)).last.name == "salaries.xml"
 
 
@@ -161,7 +161,7 @@ def test_unwritable_history_folder_does_not_prevent_signing(approver):
     opened = open_next(approver, Request(a_policy()))
     assert "is not writable" in str(opened.attached_sheet.compared.notes[0])
     assert "could not be added to the history" in str(approver.approve(opened).history_error)
-    assert approver.acts()[-1] == "token_signed"
+    assert approver.event_names()[-1] == "token_signed"
 
 
 def test_different_payload_is_not_reported_as_repeated_request(approver):

@@ -125,7 +125,7 @@ OTHER_CLUSTER = SheetCluster("Test", "cluster-xyz567", ())
 OWN_KEY = ClusterKey("cluster-abc234", "0x220d", "release-key", (b"a" * 32).hex())
 
 
-def token_of(service, code, key_handle, requester="user9"):
+def a_token_for(service, code, key_handle, requester="user9"):
     data = approval_data(service_code=code, key_handle=key_handle, requester=requester)
     reference = f"0x{key_handle:x}" if key_handle else None
     return a_service_token(service=service, key_reference=reference, data=data)
@@ -134,17 +134,17 @@ def token_of(service, code, key_handle, requester="user9"):
 @pytest.mark.parametrize(
     ("sent", "expected"),
     [
-        (without_sheet(token_of("key-management", 6, 0x220D)), ["stop"]),
-        (without_sheet(token_of("key-management", 6, 0x220D, "Owner")), ["good"]),
+        (without_sheet(a_token_for("key-management", 6, 0x220D)), ["stop"]),
+        (without_sheet(a_token_for("key-management", 6, 0x220D, "Owner")), ["good"]),
         (march(key=OTHER_KEY), ["stop"]),
-        (replace(CREATE_USER, token=token_of("key-usage", 5, 0x220D)), ["stop"]),
+        (replace(CREATE_USER, token=a_token_for("key-usage", 5, 0x220D)), ["stop"]),
         (march(key=replace(OTHER_KEY, reference="0x220d")), ["stop"]),
         (march(cluster=OTHER_CLUSTER), ["stop"]),
         (march(cluster=OTHER_CLUSTER, key=replace(OTHER_KEY, reference="0x220d")), ["doubt"]),
-        (without_sheet(token_of("key-usage", 5, 0x998)), []),
-        (replace(march(key=OTHER_KEY), token=token_of("key-usage", 5, 0x999)), ["good"]),
+        (without_sheet(a_token_for("key-usage", 5, 0x998)), []),
+        (replace(march(key=OTHER_KEY), token=a_token_for("key-usage", 5, 0x999)), ["good"]),
         (CREATE_USER, []),
-        (without_sheet(token_of("cluster", 7, 0, "admin")), []),
+        (without_sheet(a_token_for("cluster", 7, 0, "admin")), []),
         (without_sheet(a_login_token()), []),
         (without_sheet(a_registration_token()), []),
     ],
@@ -159,9 +159,9 @@ def test_requester_check_follows_the_key_in_the_signed_data(approver, sent, expe
 @pytest.mark.parametrize(
     ("token", "expected"),
     [
-        (token_of("key-usage", 5, 0x220F, "user9"), ["doubt"]),
-        (token_of("key-usage", 5, 0x220F, "Owner"), []),
-        (token_of("user", 3, 0, "admin"), []),
+        (a_token_for("key-usage", 5, 0x220F, "user9"), ["doubt"]),
+        (a_token_for("key-usage", 5, 0x220F, "Owner"), []),
+        (a_token_for("user", 3, 0, "admin"), []),
     ],
 )
 def test_unknown_requester_gets_a_warning_if_references_change(approver, token, expected):
@@ -187,7 +187,7 @@ def test_keys_with_one_reference_in_two_clusters_can_have_different_requesters(a
         (replace(MARCH, token=UNDECODABLE), ""),
         (march(key=OTHER_KEY), ""),
         (march(requester="user8"), ""),
-        (without_sheet(token_of("key-usage", 5, 0x220D, "not a name")), ""),
+        (without_sheet(a_token_for("key-usage", 5, 0x220D, "not a name")), ""),
     ],
 )
 def test_requester_is_offered_only_from_the_signed_data_of_a_key_token(approver, sent, offered):
@@ -271,11 +271,11 @@ def test_mistyped_iban_in_a_payee_list_is_a_warning(tmp_path):
     ]
 
 
-@pytest.mark.parametrize("kept", [slice(-30), slice(-1)])
-def test_truncated_baseline_is_damaged(approver, kept):
+@pytest.mark.parametrize("stored", [slice(-30), slice(-1)])
+def test_truncated_baseline_is_damaged(approver, stored):
     learn(approver, payments(SUPPLIERS), payments(SUPPLIERS[:1]))
     (path,) = (approver.folder / "profiles").glob("*.jsonl")
-    path.write_bytes(path.read_bytes()[kept])
+    path.write_bytes(path.read_bytes()[stored])
     assert approver.flow.profiles.find(PROFILE_KEY).damaged == (path,)
 
 

@@ -69,7 +69,7 @@ def test_signature_is_kept_if_the_signed_crl_cannot_be_assembled(harness):
     receipt = outcome(broken, own, Signature("0x1", forms.raw), harness.clock()).receipt
     assert receipt.finish_error
     assert receipt.wanted == content(forms, OutputForm.BASE64)
-    assert "approver-gui finish" in str(receipt.words)
+    assert "approver-gui finish" in str(receipt.message)
 
 
 def make_pair(harness, label, **kind):

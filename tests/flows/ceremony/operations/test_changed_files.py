@@ -11,11 +11,11 @@ from approver_gui.flows.ceremony.operations.changed_files import (
     FileOrigin,
     FileStamp,
     changed_files,
-    changed_words,
-    namesake_words,
+    changed_message,
+    namesake_message,
     read_chosen,
 )
-from approver_gui.flows.ceremony.operations.payload import MAX_KEPT_BYTES
+from approver_gui.flows.ceremony.operations.payload import MAX_CONTENT_BYTES
 from approver_gui.flows.folder_timeout import ask_quickly, silent_folder_of, time_limit
 
 pytestmark = pytest.mark.linux_only("coordinators need Linux")
@@ -43,7 +43,7 @@ def test_change_is_found_despite_the_same_size_and_date(path):
     path.write_bytes(b"1900")
     os.utime(path, ns=(before.st_atime_ns, before.st_mtime_ns))
     assert changed_files(origins) == origins
-    assert str(changed_words(origins)) == "pay.csv has changed since you chose it."
+    assert str(changed_message(origins)) == "pay.csv has changed since you chose it."
     path.write_bytes(b"9100")
     assert changed_files(origins) == ()
 
@@ -65,12 +65,12 @@ def test_stamp_is_trusted_for_a_small_file_only_when_polling(path):
 
 
 def test_large_file_is_hashed_once_for_each_stamp(path):
-    os.truncate(path, MAX_KEPT_BYTES + 1)
+    os.truncate(path, MAX_CONTENT_BYTES + 1)
     (origin,) = read_chosen(path).origins
 
     def compare():
         before = bytes_read()
-        return origin.has_changed(), bytes_read() - before > MAX_KEPT_BYTES
+        return origin.has_changed(), bytes_read() - before > MAX_CONTENT_BYTES
 
     assert compare() == (False, False)
     os.utime(path, (1, 1))
@@ -78,7 +78,7 @@ def test_large_file_is_hashed_once_for_each_stamp(path):
     with path.open("r+b") as file:
         file.write(b"1900")
     assert [compare(), compare()] == [(True, True), (True, False)]
-    os.truncate(path, MAX_KEPT_BYTES + 2)
+    os.truncate(path, MAX_CONTENT_BYTES + 2)
     assert compare() == (True, False)
 
 
@@ -121,4 +121,4 @@ def test_namesakes_need_one_name_and_different_content(tmp_path, names, content,
         (tmp_path / folder / name).write_bytes(data)
         sources.append(read_chosen(tmp_path / folder / name))
     folders = f"{sources[0].path} and {sources[1].path}"
-    assert (folders in str(namesake_words(sources))) is is_refused
+    assert (folders in str(namesake_message(sources))) is is_refused

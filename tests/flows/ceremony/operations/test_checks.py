@@ -149,11 +149,11 @@ REFUSED = [
 ]
 
 
-@pytest.mark.parametrize(("operation", "who", "cluster_state", "words"), REFUSED)
+@pytest.mark.parametrize(("operation", "who", "cluster_state", "message"), REFUSED)
 def test_operation_that_is_impossible_or_would_cause_a_lockout_is_refused(
-    operation, who, cluster_state, words
+    operation, who, cluster_state, message
 ):
-    with pytest.raises(RefusedError, match=f"(?s){words}"):
+    with pytest.raises(RefusedError, match=f"(?s){message}"):
         require_allowed(operation, LoggedIn(who, cluster_state, Roster()))
 
 
@@ -272,7 +272,7 @@ SEPARATED = Policy(excludes_requester=True)
 
 
 @pytest.mark.parametrize(
-    ("policy", "shared", "values", "words"),
+    ("policy", "shared", "values", "message"),
     [
         (Policy(), "user2", (2, 2), ""),
         (SEPARATED, "user2", (2, 2), "2 approvals are required and 1 can approve"),
@@ -285,12 +285,12 @@ SEPARATED = Policy(excludes_requester=True)
     ],
 )
 def test_new_key_is_refused_if_its_users_could_never_meet_the_policy(
-    policy, shared, values, words
+    policy, shared, values, message
 ):
     config = NewKeyConfig("user1", "new", KeyKind.RSA_2048, tuple(shared.split()), *values)
     cluster_state = a_cluster_state(0, more=(a_user("user4", quorum=()),))
     state = LoggedIn(a_user_ref("user1"), cluster_state, replace(a_roster(), policy=policy))
-    with pytest.raises(RefusedError, match=words) if words else nullcontext():
+    with pytest.raises(RefusedError, match=message) if message else nullcontext():
         require_allowed(GenerateKeyOperation(config), state)
 
 

@@ -14,7 +14,7 @@ from approver_gui.flows.ceremony.operations.consequences import (
     QuorumSubject,
     RosterEdit,
     consequences,
-    standing,
+    current_quorums,
     warnings_of,
 )
 from approver_gui.flows.ceremony.operations.kinds import (
@@ -161,9 +161,11 @@ def test_policy_that_needs_a_leaver_or_a_replaced_key_is_a_warning():
     assert "earlier key" not in text_of(KeyRegistration("user2", CRYPTO_USER), roster=roster)
 
 
-def test_standing_counts_spare_approvers_with_and_without_a_session():
+def test_current_quorums_count_spare_approvers_with_and_without_a_session():
     for state in (ADMIN_VIEW, None):
-        counts = [it for it in standing(state, listed(manage_quorum=3), a_roster()) if it.key]
+        counts = [
+            it for it in current_quorums(state, listed(manage_quorum=3), a_roster()) if it.key
+        ]
         spare = {count.subject: count.quorum.spare for count in counts}
         assert spare == {QuorumSubject.KEY_USE: 1, QuorumSubject.KEY_MANAGEMENT: 0}
 
@@ -190,7 +192,7 @@ def log_in(coordinator, tmp_path):
     def new_flow(name: str) -> CoordinatorFlow:
         recognition = ClusterRecognition(AppFolders(*[tmp_path] * 3), coordinator.clock)
         recognition.approach(Embedded(tmp_path / "c.cluster"))
-        services = recognition.journal, coordinator.clock, coordinator.keeper, recognition
+        services = recognition.journal, coordinator.clock, coordinator.roster_store, recognition
         flow = coordinator.flow = CoordinatorFlow(
             CeremonySession(coordinator._connect, *services)
         )

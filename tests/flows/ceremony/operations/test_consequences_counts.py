@@ -15,10 +15,10 @@ from approver_gui.flows.ceremony.operations.consequences import (
     QuorumSubject,
     RosterEdit,
     consequences,
+    current_quorums,
     has_one_key,
     override_facts,
     require_no_loss,
-    standing,
     unchecked_objections,
     warnings_of,
     with_override,
@@ -81,7 +81,7 @@ def found_for(changes, *keys, state=None, roster=NO_ROSTER, listings=()):
 
 def row(item: Consequence) -> tuple:
     names = " ".join(item.remaining)
-    return item.subject, item.verdict, names, item.needed, str(item.words)
+    return item.subject, item.verdict, names, item.needed, str(item.message)
 
 
 def source(item: Consequence) -> tuple:
@@ -113,16 +113,16 @@ def lost(able, needed, what="Use of key pay"):
     )
 
 
-def fewer(verdict, names, needed, words, idle="", *, subject=USE, owner="ann"):
+def fewer(verdict, names, needed, message, idle="", *, subject=USE, owner="ann"):
     """Return the row for a quorum that a change reduces. ``owner`` can refresh the listing."""
-    words += f" Remaining: {names.replace(' ', ', ')}." if names else ""
-    words += f" Without a registered key: {idle}." if idle else ""
+    message += f" Remaining: {names.replace(' ', ', ')}." if names else ""
+    message += f" Without a registered key: {idle}." if idle else ""
     if owner:
-        words += (
+        message += (
             " This is based on the key listing of 2026-03-01. To refresh it, have"
             f" {owner} log in here."
         )
-    return subject, verdict, names, needed, words
+    return subject, verdict, names, needed, message
 
 
 # --- The approvers of a key ---
@@ -262,8 +262,8 @@ ONE_ADMIN = (
 NEW_ADMIN = a_user("new", "admin", quorum=())
 
 
-def admins(verdict, names, needed, words):
-    return fewer(verdict, names, needed, words, subject=SERVICE, owner="")
+def admins(verdict, names, needed, message):
+    return fewer(verdict, names, needed, message, subject=SERVICE, owner="")
 
 
 ADMIN_COUNTS = {
@@ -463,8 +463,10 @@ def team(*changed: RosterUser, **rules) -> Roster:
     return Roster(tuple(members.values()), policy=Policy(**rules))
 
 
-def test_standing_counts_every_service_and_key():
-    counts = standing(WITH_M, KnownKeys((record("bob cy dan ida", manage=3),)), NO_ROSTER)
+def test_current_quorums_count_every_service_and_key():
+    counts = current_quorums(
+        WITH_M, KnownKeys((record("bob cy dan ida", manage=3),)), NO_ROSTER
+    )
     assert [(it.subject, " ".join(it.quorum.names), it.quorum.spare) for it in counts] == [
         (SERVICE, "al bo cat", 1),
         (USE, "ann bob cy dan", 2),
@@ -479,7 +481,7 @@ def test_without_a_session_users_can_approve_unless_the_roster_says_otherwise():
         member("dan", is_registered=False),
         RosterUser("eve", "admin"),
     )
-    (count,) = standing(None, KnownKeys((record("bob cy dan eve zoe"),)), roster)
+    (count,) = current_quorums(None, KnownKeys((record("bob cy dan eve zoe"),)), roster)
     assert count.quorum.without_policy.names == ("ann", "eve", "zoe")
 
 
@@ -500,47 +502,47 @@ def test_roster_edit_without_a_session_keeps_the_users_of_known_keys():
 
 
 def needs(people):
-    words = (
+    message = (
         f"The policy requires an approval from {people}, who could not give one. Change the"
         " policy first."
     )
-    return POLICY, DOUBT, "", 0, words
+    return POLICY, DOUBT, "", 0, message
 
 
 def needs_for(people, names, needed):
-    words = (
+    message = (
         f"Key pay: the policy could not be met, because it requires an approval from {people}."
     )
-    return POLICY, DOUBT, names, needed, words
+    return POLICY, DOUBT, names, needed, message
 
 
 def short(names, needed, what="Key pay"):
-    words = (
+    message = (
         f"{what}: the roster and its policy need {needed} approvers, but only these would"
         f" count: {names.replace(' ', ', ') or '-'}."
     )
-    return POLICY, DOUBT, names, needed, words
+    return POLICY, DOUBT, names, needed, message
 
 
 def at_risk(names, needed):
-    words = (
+    message = (
         f"Changing the policy needs {needed} users, and there would be none to spare:"
         f" {names.replace(' ', ', ') or '-'}."
     )
-    return POLICY_CHANGE, DOUBT, names, needed, words
+    return POLICY_CHANGE, DOUBT, names, needed, message
 
 
 def blocked(people, names, needed):
-    words = f"Changing the policy needs an approval from {people}, who could not give one."
-    return POLICY_CHANGE, DOUBT, names, needed, words
+    message = f"Changing the policy needs an approval from {people}, who could not give one."
+    return POLICY_CHANGE, DOUBT, names, needed, message
 
 
 def stuck(users, names, needed):
-    words = (
+    message = (
         f"The policy could be changed only with the present or an earlier key of {users}."
         " Change the policy first, while that key can still sign."
     )
-    return POLICY_CHANGE, DOUBT, names, needed, words
+    return POLICY_CHANGE, DOUBT, names, needed, message
 
 
 def policy_rows(changes, *keys, **options):
@@ -630,7 +632,7 @@ def test_user_in_another_role_does_not_stand_in_for_a_deleted_one():
 def test_deletion_names_the_keys_in_a_note_if_every_known_owner_listed_them():
     (note,) = found_for([leave("Dan")], record(), listings=(KeyListing("ann", LISTED_AT),))
     assert (note.verdict, note.is_unknown) == (Verdict.GOOD, False)
-    assert f"keys of ann, as listed on 2026-03-01: {record().name}." in str(note.words)
+    assert f"keys of ann, as listed on 2026-03-01: {record().name}." in str(note.message)
 
 
 def test_key_that_meets_the_policy_does_not_hide_the_later_ones():
@@ -747,8 +749,8 @@ def test_free_policy_does_not_repeat_a_problem_of_the_roster():
 def test_change_reports_the_policy_only_for_the_keys_that_it_affects():
     keys = record(), record("bob eve", reference="0x2", label="other")
     changes = [UnshareKeyFrom(PAY, "cy")]
-    ((*_, words),) = policy_rows(changes, *keys, roster=team(needed=3))
-    assert words.startswith(short("ann bob", 3)[-1])
+    ((*_, message),) = policy_rows(changes, *keys, roster=team(needed=3))
+    assert message.startswith(short("ann bob", 3)[-1])
 
 
 SEPARATED = {"excludes_requester": True}
@@ -807,11 +809,11 @@ def test_admin_below_the_policys_quorum_is_only_a_warning():
 
 def test_remaining_approvers_are_those_of_the_policy():
     found = found_for([leave("dan")], record("bob cy dan"), roster=team(**SEPARATED))
-    words = (
+    message = (
         "Key pay: under the roster and its policy, 2 can approve, and 2 approvals are required."
         " Keep at least 4 approvers."
     )
-    assert row(found[0]) == fewer(DOUBT, "bob cy", 2, words)
+    assert row(found[0]) == fewer(DOUBT, "bob cy", 2, message)
 
 
 def test_policy_that_the_owner_can_still_change_is_not_called_unchangeable():
@@ -822,10 +824,10 @@ def test_policy_that_the_owner_can_still_change_is_not_called_unchangeable():
 # --- The summary ---
 
 
-def item(words, verdict=DOUBT, spare=0, key="", subject=USE, needed=2) -> Consequence:
+def item(message, verdict=DOUBT, spare=0, key="", subject=USE, needed=2) -> Consequence:
     about = record(reference=f"0x{key.encode().hex()}", label=key) if key else None
     names = ("user",) * (needed + spare)
-    return Consequence(subject, verdict, Sentence(words), key, names, needed, about)
+    return Consequence(subject, verdict, Sentence(message), key, names, needed, about)
 
 
 def test_summary_has_the_worst_count_of_each_key_and_every_other_message_once():
@@ -839,13 +841,13 @@ def test_summary_has_the_worst_count_of_each_key_and_every_other_message_once():
         item("service 2", spare=1, subject=SERVICE),
         item("policy of a", spare=3, key="a", subject=POLICY),
         item("policy change", spare=4, subject=POLICY_CHANGE),
-        *(item(words, key="a", needed=0) for words in ("note 1", "note 2", "note 1")),
+        *(item(message, key="a", needed=0) for message in ("note 1", "note 2", "note 1")),
         item("service 2", spare=5, key="d"),
     ]
     expected = ["b is lost", "a is closer", "note 1", "note 2", "service 2"]
     expected += ["policy of a", "policy change"]
     assert [*map(str, warnings_of(found))] == expected
-    assert [str(it.words) for it in worst_of(found)] == [*expected, "service 2"]
+    assert [str(it.message) for it in worst_of(found)] == [*expected, "service 2"]
 
 
 def test_lockout_of_the_admins_is_refused_even_if_keys_are_abandoned():

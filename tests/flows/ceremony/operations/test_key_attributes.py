@@ -75,4 +75,4 @@ def test_generated_key_with_another_label_is_reported(tmp_path):
         lambda pair: replace(pair, public=replace(pair.public, label="'old'"))
     )
     stage = env.flow.run(GenerateKeyOperation(CONFIG)).runs[-1].stage
-    assert "label 'old' instead of old" in str(stage.receipt.words)
+    assert "label 'old' instead of old" in str(stage.receipt.message)

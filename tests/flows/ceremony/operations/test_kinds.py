@@ -32,7 +32,7 @@ from approver_gui.flows.ceremony.operations.kinds import (
     usual_hash,
 )
 from approver_gui.flows.ceremony.operations.payload import (
-    MAX_KEPT_BYTES,
+    MAX_CONTENT_BYTES,
     of_data,
     payload_of,
     read_source,
@@ -134,7 +134,7 @@ OPERATIONS = {
 @pytest.mark.parametrize("name", OPERATIONS)
 def test_each_operation_has_the_expected_texts_request_and_journal_facts(name):
     operation, named, sentence, button, request, service = OPERATIONS[name]
-    assert f"{operation.title()}: {operation.act()}" == named
+    assert f"{operation.title()}: {operation.action()}" == named
     assert (str(operation.sentence()), str(operation.button())) == (sentence, button)
     assert operation.request(APPROVAL) == request
     assert operation.request(None).approval is None
@@ -153,8 +153,8 @@ def test_unknown_operation_kind_gets_generic_outcome_checks():
 
 
 def test_key_name_shows_label_and_short_reference():
-    assert str(KEY.words()) == "key release-key (0x220d)"
-    assert str(KeyName("0x9").words()) == "key 0x9"
+    assert str(KEY.display_name()) == "key release-key (0x220d)"
+    assert str(KeyName("0x9").display_name()) == "key 0x9"
     assert str(ShareKeyWith(KeyName("0x9"), "user3").title()) == "share 0x9"
     assert KEY.number == 0x220D
     assert KEY.filter() == FILTER
@@ -190,7 +190,7 @@ NO_QUORUM = [(Service.USER, 1), (Service.USER, 9), (Service.KEY_USAGE, 2)]
 
 
 @cases(
-    ("makers", "words"),
+    ("makers", "message"),
     {
         "names": (
             [make for name in ("", "-u", "user 1", "a" * 32, "user\n") for make in about(name)],
@@ -222,9 +222,9 @@ NO_QUORUM = [(Service.USER, 1), (Service.USER, 9), (Service.KEY_USAGE, 2)]
         ),
     },
 )
-def test_operation_with_invalid_arguments_is_refused_on_creation(makers, words):
+def test_operation_with_invalid_arguments_is_refused_on_creation(makers, message):
     for make in makers:
-        with pytest.raises(RefusedError, match=words):
+        with pytest.raises(RefusedError, match=message):
             make()
 
 
@@ -286,14 +286,14 @@ def test_approved_signature_verifies_with_independent_implementation(
     verify_independently((kind, mechanism, data), ceremony.public_pem, signature, tmp_path)
     (sent,) = (request for request in coordinator.asked if isinstance(request, Sign))
     assert len(sent.payload) < 100
-    (kept,) = coordinator.flow.session.signature_store.waiting()
-    assert kept.forms() == signature
+    (stored,) = coordinator.flow.session.signature_store.waiting()
+    assert stored.forms() == signature
     receipt = receipt_of(done)
     for content, marks in ((data, "good good"), (data[:-1] + b"?", "stop")):
         path = tmp_path / "release.img"
         path.write_bytes(content)
         seen = read_signed_file(path, receipt)
-        judged = check_receipt(receipt, coordinator.keeper.load(), payload=seen)
+        judged = check_receipt(receipt, coordinator.roster_store.load(), payload=seen)
         verdicts = {finding.check_id: finding.verdict.value for finding in judged.findings}
         assert f"{verdicts['Q3']} {verdicts['Q4']}".startswith(marks)
 
@@ -301,7 +301,7 @@ def test_approved_signature_verifies_with_independent_implementation(
 def test_large_file_is_reread_for_ml_dsa_and_must_be_unchanged(coordinator, tmp_path):
     coordinator.make_key("new-key", KeyKind.ML_DSA_44)
     coordinator.log_in()
-    path, data = tmp_path / "disk.img", bytes(MAX_KEPT_BYTES + 1)
+    path, data = tmp_path / "disk.img", bytes(MAX_CONTENT_BYTES + 1)
     path.write_bytes(data)
     payload = payload_of(read_source(path), Mechanism.ML_DSA, Hash.SHAKE256)
     operation = coordinator.a_signing(payload, "new-key")

@@ -8,7 +8,7 @@ import pytest
 
 from approver_gui.errors import FileAccessError, RefusedError
 from approver_gui.flows.ceremony.operations.payload import (
-    MAX_KEPT_BYTES,
+    MAX_CONTENT_BYTES,
     PayloadSource,
     of_data,
     payload_of,
@@ -29,29 +29,29 @@ def test_payload_is_sent_as_digest_only_above_size_limit(extra):
     assert payload.is_digest == bool(extra)
     assert payload.given is (PayloadSource.TOO_LARGE if extra else PayloadSource.DATA)
     assert len(payload.content) == (32 if extra else MAX_PAYLOAD_BYTES)
-    assert ("its digest is sent" in str(payload.words())) == bool(extra)
+    assert ("its digest is sent" in str(payload.description())) == bool(extra)
 
 
 def test_rsa_pkcs_digest_is_sent_and_described_as_digest_info():
     large = of_data("a.img", bytes(MAX_PAYLOAD_BYTES + 1), RSA, Hash.SHA512)
     given = of_digest("a.sha512", large.digest, RSA, Hash.SHA512)
     assert large.content == given.content == digest_info("sha512", large.digest)
-    assert "as DER DigestInfo" in str(large.words())
-    assert "as DER DigestInfo" in str(given.words())
-    assert "the digest in" in str(given.words())
+    assert "as DER DigestInfo" in str(large.description())
+    assert "as DER DigestInfo" in str(given.description())
+    assert "the digest in" in str(given.description())
 
 
 def test_pss_digest_is_sent_unchanged():
     digest = hashlib.sha256(b"abc").digest()
     payload = of_digest("abc.sha256", digest, PSS, Hash.SHA256, salt_bytes=20)
     assert (payload.content, payload.digest, payload.salt_bytes) == (digest, digest, 20)
-    assert str(payload.words()) == "the digest in abc.sha256 (rsa-pkcs-pss, sha256)"
+    assert str(payload.description()) == "the digest in abc.sha256 (rsa-pkcs-pss, sha256)"
     assert payload.is_whole()
     assert not replace(payload, digest=bytes(32), content=bytes(32)).is_whole()
 
 
 @pytest.mark.parametrize(
-    ("make", "words"),
+    ("make", "message"),
     [
         (lambda: of_digest("d", bytes(31), ECDSA, Hash.SHA256), "has 32 bytes, but d has 31"),
         (lambda: of_digest("d", bytes(33), ECDSA, Hash.SHA256), "has 32 bytes, but d has 33"),
@@ -64,8 +64,8 @@ def test_pss_digest_is_sent_unchanged():
         (lambda: of_data("a", b"a", ED25519, Hash.SHA256), "cannot be used with SHA-256"),
     ],
 )
-def test_invalid_payload_or_signing_parameters_are_refused(make, words):
-    with pytest.raises(RefusedError, match=words):
+def test_invalid_payload_or_signing_parameters_are_refused(make, message):
+    with pytest.raises(RefusedError, match=message):
         make()
 
 
@@ -125,7 +125,7 @@ def test_hex_digest_can_be_signed_as_an_ordinary_file():
 @pytest.mark.long
 @pytest.mark.parametrize("hash_function", [Hash.SHA256, Hash.SHA512])
 def test_large_file_is_not_kept_in_memory_and_is_sent_as_digest(tmp_path, hash_function):
-    path, data = tmp_path / "large.img", bytes(MAX_KEPT_BYTES + 1)
+    path, data = tmp_path / "large.img", bytes(MAX_CONTENT_BYTES + 1)
     path.write_bytes(data)
     source = read_source(path)
     payload = payload_of(source, ECDSA, hash_function)
@@ -137,7 +137,7 @@ def test_large_file_is_not_kept_in_memory_and_is_sent_as_digest(tmp_path, hash_f
 
 def test_large_file_changed_before_second_read_is_refused(tmp_path):
     path = tmp_path / "large.img"
-    path.write_bytes(bytes(MAX_KEPT_BYTES + 1))
+    path.write_bytes(bytes(MAX_CONTENT_BYTES + 1))
     source = read_source(path)
     with path.open("r+b") as file:
         file.write(b"!")

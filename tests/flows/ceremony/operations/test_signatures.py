@@ -34,9 +34,9 @@ def signer(custodian):
 
 def test_signature_stays_pending_until_marked_as_saved(signer):
     run = signer.flow.run(signer.a_signing(label="free-key")).runs[-1]
-    (kept,) = signer.flow.session.signature_store.waiting()
-    assert kept.forms() == run.stage.receipt.forms
-    assert (kept.ceremony, kept.file) == (run.id, "payment-0042.json")
+    (stored,) = signer.flow.session.signature_store.waiting()
+    assert stored.forms() == run.stage.receipt.forms
+    assert (stored.ceremony, stored.file) == (run.id, "payment-0042.json")
     signer.flow.session.signature_store.saved(run.id)
     assert signer.flow.session.signature_store.waiting() == ()
     assert (signer.flow.session.signature_store.folder / "saved" / f"{run.id}.json").exists()
@@ -61,9 +61,9 @@ def test_signature_store_skips_unrecognised_files(signer):
 
 def test_modified_stored_signature_is_not_offered(signer):
     signer.execute(signer.ready())
-    (kept,) = signer.flow.session.signature_store.waiting()
-    path = signer.flow.session.signature_store.place(kept.ceremony)
-    whole, digest = path.read_text(), kept.digest.hex()
+    (stored,) = signer.flow.session.signature_store.waiting()
+    path = signer.flow.session.signature_store.place(stored.ceremony)
+    whole, digest = path.read_text(), stored.digest.hex()
     for old, new in (
         (digest, "00" * 32),
         (digest, "00"),
@@ -87,10 +87,10 @@ def test_killed_signing_leaves_stored_signature_or_unknown_outcome(tmp_path):
 
     killed = 0
     for run in killed_at_every_step(victim.sign, folder, prepare):
-        kept = SignatureStore(signatures).waiting()
-        assert all(stored.forms() for stored in kept), run
+        stored = SignatureStore(signatures).waiting()
+        assert all(stored.forms() for stored in stored), run
         events = [entry.event for entry in examine(journal).entries]
-        is_stored = bool(kept) or out.exists()
+        is_stored = bool(stored) or out.exists()
         if victim.TOLD in run.acknowledged or JournalEvent.EXECUTION_DONE in events:
             assert is_stored, run
         killed += run.killed

@@ -8,7 +8,7 @@ import pytest
 from approver_gui.flows.ceremony.page.importing import ScannedDrop
 from approver_gui.flows.ceremony.page.unread_replies import UnreadReplies
 from approver_gui.flows.exchange.places import reply_places
-from approver_gui.flows.exchange.unread import content_id, unread_words
+from approver_gui.flows.exchange.unread import content_id, unread_message
 from approver_gui.flows.folder_timeout import time_limit
 
 ID = "b055a37e"
@@ -22,7 +22,7 @@ def write(path, data=b"blurred"):
 
 
 def names(unread, drive):
-    entries = unread.look({ID: None}, reply_places({ID: ()}, [drive], ()))
+    entries = unread.scan({ID: None}, reply_places({ID: ()}, [drive], ()))
     return ", ".join(sorted(entry.name for entry in entries.get(ID, ())))
 
 
@@ -85,7 +85,7 @@ def test_entry_stays_while_its_drive_is_silent_or_removed(tmp_path, silence):
 
 def test_long_note_names_likely_rejections_first():
     entries = [*(Path(f"IMG_{at}.jpg") for at in range(20)), Path("zip"), Path("rejection.png")]
-    note = str(unread_words(entries))
+    note = str(unread_message(entries))
     assert ": rejection.png, zip, IMG_0.jpg" in note
     assert note.endswith("and 12 more")
 

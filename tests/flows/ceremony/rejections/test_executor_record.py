@@ -97,15 +97,15 @@ def coordinator(tmp_path):
     return Coordinator(tmp_path)
 
 
-@pytest.mark.parametrize("stands", [False, True])
-def test_rejection_is_sent_once_and_the_answer_is_recorded(coordinator, stands):
+@pytest.mark.parametrize("applies", [False, True])
+def test_rejection_is_sent_once_and_the_answer_is_recorded(coordinator, applies):
     assert coordinator.send() == []
     file, statement = coordinator.add(), in_envelope(request_file.new(SHEET).body, ())
-    assert coordinator.send(stands) == [SendRejection(file.data, statement, SCOPE.to_text())]
+    assert coordinator.send(applies) == [SendRejection(file.data, statement, SCOPE.to_text())]
     assert coordinator.send() == coordinator.send(retry=True) == []
     (entry,) = coordinator.journal.find(JournalEvent.REJECTION_SYNCED)
     assert entry.facts == {
-        "stands": stands,
+        "stands": applies,
         "rejection": rejection_id(file),
         "username": "user1",
     }
@@ -224,6 +224,6 @@ def test_error_that_ends_a_session_names_the_undelivered_rejections(coordinator)
 
 def test_warning_names_the_digest_if_the_rejected_file_is_not_stored(coordinator):
     coordinator.store.record(a_rejection(bytes(range(32))), SCOPE)
-    (rejection,) = coordinator.store.index.standing_rejections
+    (rejection,) = coordinator.store.index.active_rejections
     warning = not_delivered(coordinator.store, rejection, say("Why."))
     assert str(warning) == WARNING.format("user1", "00010203", "Why.")

@@ -114,7 +114,7 @@ def test_old_rejections_do_not_cause_a_file_to_be_opened_again(sent, monkeypatch
 
 
 @pytest.mark.parametrize(
-    ("name", "words"),
+    ("name", "message"),
     [
         (DAMAGED, "the file is damaged or incomplete"),
         (f"replies/{DAMAGED}", "the file is damaged or incomplete"),
@@ -123,11 +123,11 @@ def test_old_rejections_do_not_cause_a_file_to_be_opened_again(sent, monkeypatch
         ("../{token}.rejected.png", "its QR code has not been scanned"),
     ],
 )
-def test_file_in_the_operations_folder_or_named_after_its_token_blocks(sent, name, words):
+def test_file_in_the_operations_folder_or_named_after_its_token_blocks(sent, name, message):
     path = put((sent.own / name.format(token=sent.token_path.stem)).resolve())
     with pytest.raises(RefusedError) as refusal:
         execute_ceremony(sent.flow, sent.ceremony.id)
-    assert str(refusal.value.detail) == f"{path} may be a rejection, but {words}."
+    assert str(refusal.value.detail) == f"{path} may be a rejection, but {message}."
     assert "remove" in str(refusal.value.hint).lower()
     assert sent.asked_for(Sign) == 0
 

@@ -34,7 +34,7 @@ def test_addition_stops_until_the_deleted_user_is_also_removed(tmp_path):
     assert "names user3, whom the cluster no longer has" in str(stop.error)
     assert (team.roster.policy_number, "user4" in team.users()) == (1, False)
     with pytest.raises(RefusedError, match="P13"):
-        PolicyEditor(services.keeper, services.journal, services.clock).draft(
+        PolicyEditor(services.roster_file, services.journal, services.clock).draft(
             WantedPolicy(Policy())
         )
     team.finish(PeopleChange(joining, (user_config("user3"),)))

@@ -76,7 +76,7 @@ def test_the_commands_work_as_shown_and_the_newcomer_can_then_approve(tmp_path):
     program = home / "approver-gui"
     program.write_text(f'#!/bin/sh\nexec {shlex.quote(sys.executable)} -m approver_gui "$@"\n')
     program.chmod(0o700)
-    team.flow.services.keeper.export(home / "first.json")
+    team.flow.services.roster_file.export(home / "first.json")
     connect = shlex.quote(to_text(team.setup.plan.target.connection))
     init = f"approver-gui executor init --connect {connect} --as user1 --roster first.json"
     run_typed(init, home)

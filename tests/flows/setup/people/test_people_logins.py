@@ -88,7 +88,7 @@ def test_challenge_is_announced_expires_and_is_sent_once_if_another_key_signed_i
         runner.add_files([earlier])
     team.approve(stop, user_config("user2"))
     assert isinstance(team.runner.poll().stop, stops.FailureStop)
-    assert team.setup.site.acts().count("login_refused") == 1
+    assert team.setup.site.event_names().count("login_refused") == 1
 
 
 @pytest.mark.long
@@ -98,7 +98,7 @@ def test_preview_stops_for_locked_owner_and_for_registration_with_mfa(tmp_path):
     assert "user2 uses MFA" in str(
         preview_change(team, PeopleChange(lost=lost_key_of("user2"))).stops[0]
     )
-    with closing(team.flow.at_tool.ceremonies().session) as session:
+    with closing(team.flow.commands.ceremonies().session) as session:
         session.open_session()
         for _ in range(6):
             with suppress(HsmRefusedError):
@@ -130,7 +130,7 @@ def test_departed_owners_key_is_an_open_step_until_it_is_replaced(tmp_path):
         runner.begin_visit(password_of("user1"))
     for _ in range(2):
         runner.begin_visit(password_of("successor"))
-    assert team.setup.site.acts().count("login_refused") == 1
+    assert team.setup.site.event_names().count("login_refused") == 1
     runner.close()
     team.keys["user1"] = "user4"
     rows = team.finish(change, restarts=True).changes
@@ -193,15 +193,15 @@ def test_policy_approvals_from_before_and_during_a_pause_count(tmp_path):
 @pytest.mark.long
 def test_approval_counts_once_its_public_key_reaches_the_roster(tmp_path):
     team = ChangeHarness(tmp_path)
-    keeper, whole = team.flow.services.keeper, team.roster
+    roster_file, whole = team.flow.services.roster_file, team.roster
     team.open(USER3_LEAVES)
     members = tuple(it for it in whole.members if it.username != "user2")
-    keeper.save(replace(whole, members=members))
+    roster_file.save(replace(whole, members=members))
     stop = team.until(is_stop_of_kind(ChangeStep.UNSHARE)).stop
     team.approve(stop, user_config("user1"), user_config("user2"))
     assert team.runner.poll().stop.approved == ("user1",)
-    keeper.load()
-    keeper.save(whole, {"crypto-user/user2"})
+    roster_file.load()
+    roster_file.save(whole, {"crypto-user/user2"})
     team.runner.poll()
     assert team.shares("user1") == {"release-key": {"user2"}}
     team.runner.close()

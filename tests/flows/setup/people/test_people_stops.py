@@ -59,20 +59,20 @@ def outcomes(team: ChangeHarness) -> list[str]:
 
 
 def test_runner_refuses_an_executor_and_keeps_the_id_of_a_direct_connection(tmp_path):
-    ports = InProcessSite(tmp_path).context().ports
+    dependencies = InProcessSite(tmp_path).context().dependencies
     with refusing(
         NOT_NOW,
         "An executor only signs, so it cannot change users.",
         "Connect to the cluster directly.",
     ):
         PeopleRunner(
-            USER3_LEAVES, parse_connection(f"executor:home={tmp_path}"), ports, tmp_path
+            USER3_LEAVES, parse_connection(f"executor:home={tmp_path}"), dependencies, tmp_path
         )
     connection = Local(str(tmp_path / "cloudhsm-cli"))
-    runner = PeopleRunner(USER3_LEAVES, connection, ports, tmp_path, cluster_id=CLUSTER)
+    runner = PeopleRunner(USER3_LEAVES, connection, dependencies, tmp_path, cluster_id=CLUSTER)
     assert runner.plan.target.plane == ByHandChoice(CLUSTER)
     assert (runner.host_code, runner.approvers(SetupStep.USERS)) == ("", ())
-    runner = PeopleRunner(USER3_LEAVES, connection, ports, tmp_path)
+    runner = PeopleRunner(USER3_LEAVES, connection, dependencies, tmp_path)
     assert runner.plan.target.plane == ByHandChoice("")
 
 
@@ -212,7 +212,7 @@ def test_policy_request_is_reused_until_it_expires_and_counts_only_its_approvals
     )
     assert team.roster.policy_number == 2
 
-    team.flow.services.keeper.path.write_text("damaged")
+    team.flow.services.roster_file.path.write_text("damaged")
     stop = runner.poll().stop
     assert (type(stop), stop.step) == (stops.FailureStop, SetupStep.USERS)
     runner.close()

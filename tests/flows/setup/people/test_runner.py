@@ -187,8 +187,8 @@ def test_a_rejection_that_version_0_4_0_noted_applies_until_its_user_approves(
     change, journal = PeopleChange(leaving=(user_config("user3"),)), team.flow.services.journal
     record = ChangeRecord(journal, change)
     record.start(())
-    words = "user3 rejected the operation: I stay"
-    record.note(rejected_by="user3", words=words, change="Remove user3")
+    message = "user3 rejected the operation: I stay"
+    record.note(rejected_by="user3", words=message, change="Remove user3")
     team.open(change)
     stop = team.until(lambda stop: getattr(stop, "kind", None) is ChangeStep.POLICY).stop
     assert [file.rejection.reason for file in stop.rejections] == ["I stay"]
@@ -202,18 +202,18 @@ def test_a_rejection_that_version_0_4_0_noted_applies_until_its_user_approves(
 @pytest.mark.long
 def test_another_computer_needs_the_roster_and_the_owners_login(tmp_path):
     team = ChangeHarness(tmp_path)
-    team.flow.services.keeper.export(tmp_path / "roster.json")
+    team.flow.services.roster_file.export(tmp_path / "roster.json")
     team.setup.site.places = AppFolders.under(tmp_path / "other")
     change = replacing_user3(team, owners=("user1",))
     team.open(change)
     stop = team.until(lambda stop: isinstance(stop, stops.FailureStop)).stop
     assert "Import the roster" in str(stop.error.detail)
-    keeper = team.runner.flow.services.keeper
-    changes = keeper.review(tmp_path / "roster.json")
-    keeper.take(changes, changes.to_be_named, tmp_path / "roster.json")
+    roster_file = team.runner.flow.services.roster_file
+    changes = roster_file.review(tmp_path / "roster.json")
+    roster_file.take(changes, changes.to_be_named, tmp_path / "roster.json")
     team.finish(change)
     assert team.shares("user1") == {"release-key": {"user2", "user4"}}
-    assert "setup_begun" not in team.setup.site.acts()
+    assert "setup_begun" not in team.setup.site.event_names()
 
 
 @pytest.mark.long

@@ -19,7 +19,7 @@ from tests.cluster.published_certificates import (
     with_fake_aws_root,
 )
 from tests.flows.setup.harness import SetupHarness
-from tests.flows.setup.plans import a_draft, an_aws_draft, ports_of
+from tests.flows.setup.plans import a_draft, an_aws_draft, dependencies_of
 
 
 @pytest.fixture
@@ -37,8 +37,8 @@ def aws():
 
 
 @pytest.fixture
-def ports(harness, aws):
-    return ports_of(harness, lambda _choice: plane_at(aws.url))
+def dependencies(harness, aws):
+    return dependencies_of(harness, lambda _choice: plane_at(aws.url))
 
 
 @pytest.fixture
@@ -56,24 +56,26 @@ def draft(harness, tmp_path):
     return draft
 
 
-def verdicts(draft, ports):
-    return [check.verdict.value for check in check_plan(draft, ports)]
+def verdicts(draft, dependencies):
+    return [check.verdict.value for check in check_plan(draft, dependencies)]
 
 
 def test_checks_pass_without_changing_files_or_running_the_plans_commands(
-    draft, ports, tmp_path
+    draft, dependencies, tmp_path
 ):
     before = sorted(tmp_path.rglob("*"))
-    assert verdicts(draft, ports) == ["good"] * 4
-    assert [cluster.cluster_id for cluster in list_clusters(draft, ports)] == [CLUSTER]
+    assert verdicts(draft, dependencies) == ["good"] * 4
+    assert [cluster.cluster_id for cluster in list_clusters(draft, dependencies)] == [CLUSTER]
     assert sorted(tmp_path.rglob("*")) == before
 
 
-def test_nothing_is_checked_for_a_rehearsal_or_without_a_region(draft, ports, aws, tmp_path):
-    assert check_plan(a_draft(tmp_path), ports) == ()
-    assert check_plan(replace(draft, region=""), ports) == ()
+def test_nothing_is_checked_for_a_rehearsal_or_without_a_region(
+    draft, dependencies, aws, tmp_path
+):
+    assert check_plan(a_draft(tmp_path), dependencies) == ()
+    assert check_plan(replace(draft, region=""), dependencies) == ()
     manual = replace(draft, where=ClusterLocation.WITHOUT_AWS, cluster_id=CLUSTER, roots=())
-    assert (verdicts(manual, ports), aws.actions) == (["good"] * 3, [])
+    assert (verdicts(manual, dependencies), aws.actions) == (["good"] * 3, [])
     assert (
         check_inputs(replace(draft, label="x")) == check_inputs(draft) != check_inputs(manual)
     )
@@ -87,31 +89,37 @@ def test_nothing_is_checked_for_a_rehearsal_or_without_a_region(draft, ports, aw
         answer({"Clusters": [a_cluster(State="DELETED")]}),
     ],
 )
-def test_unusable_cluster_is_a_problem(draft, ports, aws, reply):
+def test_unusable_cluster_is_a_problem(draft, dependencies, aws, reply):
     aws.will(reply)
     assert (
-        verdicts(replace(draft, where=ClusterLocation.EXISTING, cluster_id=CLUSTER), ports)[0]
+        verdicts(
+            replace(draft, where=ClusterLocation.EXISTING, cluster_id=CLUSTER), dependencies
+        )[0]
         == "stop"
     )
 
 
-def test_roots_are_not_needed_for_an_initialised_cluster(draft, ports, aws):
+def test_roots_are_not_needed_for_an_initialised_cluster(draft, dependencies, aws):
     aws.will(answer({"Clusters": [a_cluster(State="ACTIVE")]}))
     existing = replace(draft, where=ClusterLocation.EXISTING, cluster_id=CLUSTER, roots=())
-    assert verdicts(existing, ports) == ["good", "good"]
+    assert verdicts(existing, dependencies) == ["good", "good"]
 
 
-def test_host_without_cloudhsm_cli_or_with_another_cluster_is_a_warning(draft, ports, tmp_path):
-    assert verdicts(replace(draft, tool=str(tmp_path / "missing")), ports)[1] == "doubt"
+def test_host_without_cloudhsm_cli_or_with_another_cluster_is_a_warning(
+    draft, dependencies, tmp_path
+):
+    assert verdicts(replace(draft, tool=str(tmp_path / "missing")), dependencies)[1] == "doubt"
     (tmp_path / "cloudhsm/etc/customerCA.crt").write_text("another cluster's certificate")
-    host = check_plan(draft, ports)[1]
+    host = check_plan(draft, dependencies)[1]
     assert (host.verdict, "replaces it" in str(host.text)) == (Verdict.DOUBT, True)
 
 
-def test_root_file_must_be_a_root_with_the_planned_fingerprint(draft, ports, harness, tmp_path):
+def test_root_file_must_be_a_root_with_the_planned_fingerprint(
+    draft, dependencies, harness, tmp_path
+):
     def verdict(file, digest=None):
         roots = (TrustedRootConfig(RootOwner.AWS, file and tmp_path / file, digest),)
-        return verdicts(replace(draft, roots=roots), ports)[2]
+        return verdicts(replace(draft, roots=roots), dependencies)[2]
 
     certificates = harness.plane.describe(harness.cluster_id).certificates
     (tmp_path / "hsm").write_bytes(certificates[CertificateRole.HSM])
@@ -122,9 +130,9 @@ def test_root_file_must_be_a_root_with_the_planned_fingerprint(draft, ports, har
     assert verdict("manufacturer", digest) == "stop"
 
 
-def test_expired_aws_root_is_a_warning_and_another_key_is_a_stop(draft, ports, tmp_path):
+def test_expired_aws_root_is_a_warning_and_another_key_is_a_stop(draft, dependencies, tmp_path):
     (other := tmp_path / "other").write_bytes(with_fake_aws_root().aws_root)
-    later = replace(ports, clock=lambda: AFTER_ROOT_EXPIRY)
+    later = replace(dependencies, clock=lambda: AFTER_ROOT_EXPIRY)
     for file, expected in ((AWS_ROOT_FILE, "doubt"), (other, "stop")):
         roots = (TrustedRootConfig(RootOwner.AWS, file),)
         assert verdicts(replace(draft, roots=roots), later)[2] == expected

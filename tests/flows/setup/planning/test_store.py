@@ -37,7 +37,7 @@ from approver_gui.signing.token_file import Approval
 from approver_gui.tokens import codec, operation_file
 from tests.flows.cluster_harness import password_of
 from tests.flows.setup.harness import CLUSTER_CONFIG, USERS, SetupHarness, login
-from tests.flows.setup.plans import a_draft, an_aws_draft, ports_of
+from tests.flows.setup.plans import a_draft, an_aws_draft, dependencies_of
 from tests.flows.setup.runs import Run
 from tests.hsm.approvers import key_of
 
@@ -73,7 +73,7 @@ def released(request, tmp_path):
 def recover(released):
     saved = load(released.places.settings_file).settings.setup_target
     moved = f"{saved.rpartition(':')[0]}:{released.state_file}"
-    return recover_setup(moved, ports_of(released))
+    return recover_setup(moved, dependencies_of(released))
 
 
 def test_store_keeps_the_current_plan_and_one_plan_for_each_cluster(store, tmp_path):
@@ -141,7 +141,7 @@ def test_released_setup_with_open_choices_gives_a_prefilled_draft(released, auth
 def test_released_setup_with_every_choice_gives_a_plan(released):
     plan, facts = (
         recover(released).plan,
-        open_setup(released.target, ports_of(released)).read_facts(),
+        open_setup(released.target, dependencies_of(released)).read_facts(),
     )
     assert (plan.cluster_config, plan.cluster_config.key.kind) == (
         facts.cluster_config,
@@ -155,15 +155,17 @@ def test_released_setup_with_every_choice_gives_a_plan(released):
 def test_nothing_is_recovered_without_a_cluster(harness):
     harness.state_file.unlink()
     for saved in ("", "unreadable", target_text(harness.target)):
-        assert recover_setup(saved, ports_of(harness)) is None
+        assert recover_setup(saved, dependencies_of(harness)) is None
 
 
 def test_draft_is_prefilled_from_a_cluster_that_another_computer_set_up(harness, tmp_path):
     harness.with_key()
-    key = harness.flow().at_tool.find_key(login("user1"), CLUSTER_CONFIG.key.label)
-    ports = replace(ports_of(harness), places=AppFolders.under(tmp_path / "other"))
+    key = harness.flow().commands.find_key(login("user1"), CLUSTER_CONFIG.key.label)
+    dependencies = replace(
+        dependencies_of(harness), places=AppFolders.under(tmp_path / "other")
+    )
     blank = a_draft(tmp_path, users=0).with_connection(harness.target.connection)
-    draft = inspect_cluster(blank, ports, (key.public, key.private))
+    draft = inspect_cluster(blank, dependencies, (key.public, key.private))
     assert (draft.admins, draft.crypto_users) == (("admin",), USERS)
     assert (draft.config().key, draft.authority) == (
         CLUSTER_CONFIG.key,
@@ -174,16 +176,18 @@ def test_draft_is_prefilled_from_a_cluster_that_another_computer_set_up(harness,
     assert str(problem.title) == "Another key has this label"
 
     with closing(SetupHarness(tmp_path / "other")) as other:
-        moved = inspect_cluster(draft.with_connection(other.target.connection), ports_of(other))
+        moved = inspect_cluster(
+            draft.with_connection(other.target.connection), dependencies_of(other)
+        )
     assert (moved.crypto_users, moved.label) == ((), blank.label)
     assert (moved.authority, moved.requires_sheet) == (AuthoritySource.CREATE, True)
 
 
 def test_plan_that_omits_destroyable_accepts_an_existing_key_in_the_form(harness, tmp_path):
     assert harness.with_key().key.destroyable
-    key = harness.flow().at_tool.find_key(login("user1"), CLUSTER_CONFIG.key.label)
+    key = harness.flow().commands.find_key(login("user1"), CLUSTER_CONFIG.key.label)
     blank = a_draft(tmp_path, users=0).with_connection(harness.target.connection)
-    draft = inspect_cluster(blank, ports_of(harness), (key.public, key.private))
+    draft = inspect_cluster(blank, dependencies_of(harness), (key.public, key.private))
 
     opened = draft_of(replace(draft, destroyable=None).plan(), blank)
     opened = replace(opened.with_facts(draft.known), keys=draft.keys)
@@ -194,7 +198,7 @@ def test_plan_that_omits_destroyable_accepts_an_existing_key_in_the_form(harness
 
 def test_large_cluster_prefills_only_admins_and_the_keys_users(harness, tmp_path):
     harness.with_key()
-    facts = open_setup(harness.target, ports_of(harness)).read_facts()
+    facts = open_setup(harness.target, dependencies_of(harness)).read_facts()
     known = next(user for user in facts.cluster_state.users if user.username == "user1")
     blank = a_draft(tmp_path, users=0).with_target(harness.target)
     for count, expected in ((5, 8), (40, 3)):
@@ -208,7 +212,7 @@ def test_large_cluster_prefills_only_admins_and_the_keys_users(harness, tmp_path
 
 def test_changes_that_the_existing_cluster_would_refuse_are_problems(harness, tmp_path):
     harness.with_key()
-    flow = open_setup(harness.target, ports_of(harness))
+    flow = open_setup(harness.target, dependencies_of(harness))
     flow.read_facts()
     facts = flow.require_sheets()
     blank = a_draft(tmp_path, users=0)
@@ -232,7 +236,7 @@ def test_limit_on_shares_is_not_reported_as_too_many_users_for_an_existing_key(
     harness, tmp_path
 ):
     harness.with_key()
-    facts = open_setup(harness.target, ports_of(harness)).read_facts()
+    facts = open_setup(harness.target, dependencies_of(harness)).read_facts()
     draft = a_draft(tmp_path, users=66).with_target(harness.target).with_facts(facts)
     for label, is_reported in ((facts.key.label, False), ("new", True)):
         titles = [str(problem.title) for problem in problems(replace(draft, label=label))]
@@ -249,7 +253,7 @@ def test_opened_plan_uses_its_ca_once_it_exists_but_a_new_plan_creates_one(harne
 
 def test_planned_purpose_is_recorded_once_and_only_for_its_cluster(harness):
     key = harness.with_key().key
-    flow = open_setup(harness.target, ports_of(harness))
+    flow = open_setup(harness.target, dependencies_of(harness))
     flow.read_facts()
     journal, cluster = flow.services.journal, flow.services.recognition.known_cluster
     for purpose in (None, Purpose.RELEASES, Purpose.PAYMENTS, Purpose.PAYMENTS):
@@ -274,7 +278,7 @@ class PlannedRun(Run):
         self.backups.mkdir()
         store = PlanStore(harness.places)
         store.save(plan)
-        self.runner = SetupRunner(store.load(), ports_of(harness), store.save)
+        self.runner = SetupRunner(store.load(), dependencies_of(harness), store.save)
         self.runner.use_folder(self.drive)
 
     def sign(self, stop, *names):
@@ -311,10 +315,10 @@ def test_released_setup_continues_to_the_end_without_repeating_a_change(released
     for name in USERS[len(draft.crypto_users) :]:
         draft = draft.with_person(name, Role.CRYPTO_USER)
     PlannedRun(released, draft.plan()).until(stops.FinishedStop)
-    acts = Counter(released.acts())
+    events = Counter(released.event_names())
     once = ("authority_chosen", "csr_signed", "activation_begun", "key_making_begun")
-    assert [acts[act] for act in (*once, "execution_begun")] == [1] * 5
-    assert (acts["user_creation_begun"], acts["hsm_creation_begun"]) == (3, 2)
+    assert [events[event] for event in (*once, "execution_begun")] == [1] * 5
+    assert (events["user_creation_begun"], events["hsm_creation_begun"]) == (3, 2)
 
 
 @pytest.mark.long

@@ -73,7 +73,7 @@ def test_second_hsm_waits_for_active_across_a_pause_a_restart_and_a_timeout(run)
 
 def test_host_is_configured_once_more_with_all_hsms_after_a_restart(run):
     log = with_configure_cli(run)
-    assert "again" in str(run.until(stops.HostStop).stop.commands.steps[-1].words)
+    assert "again" in str(run.until(stops.HostStop).stop.commands.steps[-1].message)
     run.until(stops.WaitingStop, work=stops.AwsWork.FURTHER_HSM)
     for _ in range(2):
         run.restart()
@@ -111,7 +111,7 @@ def test_setup_continues_if_add_cluster_is_refused_but_the_cluster_responds(run)
     run.runner.acknowledge_advice()
     run.until(stops.VisitStop)
     assert run.runner.flow.place_at_host().answers
-    assert "The cluster responds" in str(run.runner.flow.said[-1])
+    assert "The cluster responds" in str(run.runner.flow.notes[-1])
 
 
 def test_refused_add_cluster_is_an_error_if_the_cluster_does_not_respond(run):

@@ -15,7 +15,7 @@ from approver_gui.errors import (
     WrongPassphraseError,
 )
 from approver_gui.flows.approving.code_exchange import CodeContent, content_of
-from approver_gui.flows.exchange.watched_folder import PATIENCE_LOOKS
+from approver_gui.flows.exchange.watched_folder import PATIENCE_SCANS
 from approver_gui.flows.receipts.receipt import check_execution, read_signed_file
 from approver_gui.flows.receipts.receipt_file import parse
 from approver_gui.flows.setup.plan import AuthorityConfig, HostConfig
@@ -111,7 +111,7 @@ def live_secrets() -> set[bytes]:
 
 
 def test_embedded_run_stops_only_for_people_and_wipes_each_secret_after_its_last_use(run):
-    assert run.runner.look().stop is None
+    assert run.runner.refresh().stop is None
     assert not run.site.places.journal_file.exists()
     seen = walk(run)
     assert [name_of(progress.stop) for progress in seen] == [
@@ -133,7 +133,7 @@ def test_embedded_run_stops_only_for_people_and_wipes_each_secret_after_its_last
     stored = b"".join(data for data in everything_below(run.site.folder).values() if data)
     assert b"password of" not in stored
     assert PASSPHRASE.encode() not in stored
-    assert isinstance(run.new_runner().look().stop, stops.FinishedStop)
+    assert isinstance(run.new_runner().refresh().stop, stops.FinishedStop)
 
 
 def test_aws_run_confirms_permanent_changes_and_has_both_hsms_before_the_first_user(aws_run):
@@ -332,7 +332,7 @@ def test_manual_run_shows_commands_and_accepts_files(aws_run):
     stop = run.runner.run().stop
     assert (len(stop.missing), len(stop.instruction.lines)) == (6, 4)
     run.runner.cluster.take_files(
-        [write_certificates(run.site.folder / "papers", run.site.papers(), CLUSTER)]
+        [write_certificates(run.site.folder / "papers", run.site.certificates(), CLUSTER)]
     )
     stop = run.until(stops.ManualStop).stop
     assert "initialize-cluster" in stop.instructions[0].lines[0]
@@ -387,7 +387,7 @@ def test_signers_certificate_is_named_although_other_public_keys_are_present(run
         (entry,) = codec.parse(reply.read_bytes()).entries
         (run.drive / "user2.sig").write_bytes(entry.signature)
         reply.unlink()
-    for _scan in range(PATIENCE_LOOKS + 2):
+    for _scan in range(PATIENCE_SCANS + 2):
         problem = run.runner.poll().stop.token.problem
     assert str(problem.detail) == "card.crt is a certificate, not a public key."
     assert "-pubkey -noout" in str(problem.hint)
@@ -542,7 +542,7 @@ def test_no_secret_remains_in_memory(run, how):
 def test_pause_cancels_the_token_and_removes_its_file(run):
     run.until(stops.RegistrationStop)
     assert run.runner.pause().stop is None
-    assert (tokens(run), "registration_cancelled" in run.site.acts()) == ([], True)
+    assert (tokens(run), "registration_cancelled" in run.site.event_names()) == ([], True)
     assert run.runner.poll().stop is None
 
 

@@ -114,7 +114,7 @@ def test_visit_and_registration_state_their_position_and_explain_each_refusal(ru
     runner.abort()
     with pytest.raises(ApproverError):
         runner.register_key()
-    assert USER2 in runner.look().facts.unregistered()
+    assert USER2 in runner.refresh().facts.unregistered()
 
 
 @pytest.mark.long
@@ -162,7 +162,7 @@ def test_script_creates_all_users_first_and_confirms_the_key_and_its_test_signat
     operation_id = digests(parse(token))[0].hex()[:8]
     assert f"operation {operation_id} signed" in str(rehearse(progress.facts).proven)
     assert [bool(str(note)) for note in progress.notes] == [True]
-    assert runner.pause().stop == runner.look().stop == progress.stop
+    assert runner.pause().stop == runner.refresh().stop == progress.stop
 
 
 @pytest.mark.long

@@ -44,7 +44,7 @@ def test_second_runner_and_command_keep_the_open_token_its_payload_and_its_appro
 
 def test_runner_and_command_advise_removing_mfa(run):
     run.until(stops.ApprovalsStop)
-    flow = run.runner.flow.at_tool.ceremonies()
+    flow = run.runner.flow.commands.ceremonies()
     flow.session.open_session()
     flow.session.log_in("user1", Role.CRYPTO_USER, password_of("user1"))
     enable_mfa(flow, "user1")

@@ -41,7 +41,7 @@ def test_reminder_disappears_after_a_backup_in_the_terminal(keyless_stage, termi
 def test_smart_card_key_has_no_reminder(keyless_stage):
     now = keyless_stage.clock()
     key = SmartCardKey("card", now, "card.so", "S1", "Card", "01", a_key().public)
-    keyless_stage.store.on_cards.put_in(key)
+    keyless_stage.store.on_cards.add(key)
     user = user_of(with_backups(keyless_stage))
     user.read("Your keys: card")
     assert "No backup yet" not in user.text

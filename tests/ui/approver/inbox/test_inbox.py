@@ -13,7 +13,7 @@ from approver_gui.flows.approving.inbox.rows import build_inbox, close_without_r
 from approver_gui.flows.approving.record import OperationRecords, records_of
 from approver_gui.flows.approving.replies import ReplyStore
 from approver_gui.flows.exchange.operation_names import folder_name
-from approver_gui.flows.exchange.watched_folder import PATIENCE_LOOKS
+from approver_gui.flows.exchange.watched_folder import PATIENCE_SCANS
 from approver_gui.flows.folder_timeout import silent_folder_of, time_limit
 from approver_gui.flows.receipts.receipt_file import dump
 from approver_gui.journal import Journal, JournalEvent
@@ -128,7 +128,7 @@ def test_matching_receipt_is_recorded_once_without_being_opened(inbox):
     assert inbox_states(inbox) == ["Done"]
     inbox.click(first_inbox_row(inbox).open)
     assert inbox.page.queue.operation_id.text() == "Operation 0123abcd"
-    assert inbox.acts().count("receipt_matched") == 1
+    assert inbox.event_names().count("receipt_matched") == 1
 
 
 @pytest.mark.parametrize("has_match", [False, True])
@@ -142,7 +142,7 @@ def test_mismatching_receipt_returns_the_row_to_review_with_a_stop(inbox, has_ma
         ["To review"],
         "stop",
     )
-    assert ("receipt_matched" in inbox.acts()) is has_match
+    assert ("receipt_matched" in inbox.event_names()) is has_match
     inbox.click(first_inbox_row(inbox).open)
     assert inbox.page.receipt.headline.text() == "This receipt does not match what you approved"
 
@@ -159,14 +159,17 @@ def test_stop_remains_until_it_is_closed_even_without_its_receipt(inbox, has_mat
         ["To review"],
         "stop",
     )
-    assert inbox.acts().count("receipt_mismatched") == 1
+    assert inbox.event_names().count("receipt_mismatched") == 1
     inbox.click(first_inbox_row(inbox).open)
     dialog = inbox.dialog(OperationDialog)
     assert "mismatching receipt is no longer available" in visible_text(dialog)
     if has_match:
         dialog.reject()
         inbox.write_file(dump(receipt), "r.json")
-        assert (inbox_states(inbox), "receipt_matched" in inbox.acts()) == (["To review"], True)
+        assert (inbox_states(inbox), "receipt_matched" in inbox.event_names()) == (
+            ["To review"],
+            True,
+        )
         inbox.click(first_inbox_row(inbox).open)
         dialog = inbox.dialog(OperationDialog)
     inbox.answer(QMessageBox.StandardButton.Discard)
@@ -212,7 +215,7 @@ def test_closing_without_receipt_is_recorded_and_a_late_receipt_is_still_checked
         assert records_of(inbox.book).pending()
         inbox.when_modal(QMessageBox, lambda box, answer=answer: box.button(answer).click())
         inbox.click(dialog.primary)
-    assert (inbox_states(inbox), inbox.acts()[-1]) == (["Done"], "approval_closed")
+    assert (inbox_states(inbox), inbox.event_names()[-1]) == (["Done"], "approval_closed")
     assert not records_of(inbox.book).pending()
     inbox.write_file(dump(a_receipt(receipt.token, receipt.sheet, b"900000")), "r.json")
     assert inbox_states(inbox) == ["To review"]
@@ -238,7 +241,7 @@ def test_main_button_of_a_waiting_approval_opens_its_receipt(inbox, tmp_path):
 
     inbox.choose(path)
     inbox.click(dialog.open_receipt)
-    assert inbox.acts()[-1] == "receipt_matched"
+    assert inbox.event_names()[-1] == "receipt_matched"
 
 
 def test_decision_in_another_process_updates_the_row(inbox):
@@ -334,7 +337,7 @@ def test_incomplete_file_is_skipped_at_first_and_reported_if_it_stays_incomplete
     path.write_bytes(data[:-30])
     inbox.write_file(b'{"name": "unrelated"', "package.json")
     assert (inbox_states(inbox), problems.isVisible()) == ([], False)
-    for _scan in range(PATIENCE_LOOKS):
+    for _scan in range(PATIENCE_SCANS):
         poll(inbox)
     assert "a.request.json is not listed" in visible_text(problems)
     assert "package" not in visible_text(problems)
@@ -423,7 +426,10 @@ def test_matched_receipt_that_is_replaced_is_checked_again(inbox):
         "stop",
     )
     inbox.write_file(dump(receipt), "r.json")
-    assert (inbox_states(inbox), inbox.acts().count("receipt_matched")) == (["To review"], 1)
+    assert (inbox_states(inbox), inbox.event_names().count("receipt_matched")) == (
+        ["To review"],
+        1,
+    )
 
 
 def test_polling_keeps_the_focus_and_does_not_move_a_button_under_the_pointer(inbox):
@@ -434,7 +440,7 @@ def test_polling_keeps_the_focus_and_does_not_move_a_button_under_the_pointer(in
     pointed.setAttribute(Qt.WidgetAttribute.WA_UnderMouse)
     send_token(inbox, "b")
     assert (len(inbox_states(inbox)), requests.is_held) == (1, True)
-    assert "The list has changed" in inbox.page.blank.drives.words.accessibleName()
+    assert "The list has changed" in inbox.page.blank.drives.message_label.accessibleName()
     pointed.setAttribute(Qt.WidgetAttribute.WA_UnderMouse, on=False)
     inbox.bot.waitUntil(lambda: len(requests.rows) == 2)
     assert inbox.window.focusWidget() is pointed is requests.rows[1].open
@@ -484,7 +490,7 @@ def test_opened_receipt_with_a_stop_is_recorded_and_stays_in_the_inbox(inbox):
         ["To review"],
         "stop",
     )
-    assert inbox.acts().count("receipt_mismatched") == 1
+    assert inbox.event_names().count("receipt_mismatched") == 1
 
 
 def test_warning_about_an_executed_rejection_is_closed_with_the_link_in_its_row(inbox):
@@ -574,7 +580,7 @@ def test_same_qr_code_can_be_shown_again_until_it_expires(inbox, is_request, is_
         inbox.click(inbox.page.done.next)
     inbox.clock.move(minutes=60 if is_request else 1)
     poll(inbox)
-    acts = inbox.acts()
+    events = inbox.event_names()
     for _time in range(2):
         inbox.context.approving.sweep()
         assert first_inbox_row(inbox).open.text() == "Show reply"
@@ -583,7 +589,7 @@ def test_same_qr_code_can_be_shown_again_until_it_expires(inbox, is_request, is_
         shown = inbox.dialog(ReplyCodeDialog)
         assert shown.code._content == content
         shown.reject()
-    assert inbox.acts() == acts
+    assert inbox.event_names() == events
     restarted = ReplyStore(Journal(inbox.places.journal_file, inbox.clock))
     assert len(restarted.shown(inbox.clock())) == 1
     inbox.clock.move(days=60 if is_request else 0, minutes=5)
@@ -601,19 +607,19 @@ def test_unsaved_acceptance_is_saved_when_its_drive_returns_to_the_result_view(i
     assert "Connect the drive again" in inbox.page.done.what.text()
     away.rename(folder)
     assert inbox_states(inbox) == ["To confirm"]
-    assert "Your stored reply was saved" in visible_text(inbox.page.trouble)
+    assert "Your stored reply was saved" in visible_text(inbox.page.message_bar)
     assert len(list(folder.glob("*.signed.request.json"))) == 1
 
 
 def test_rejection_is_not_left_unsigned_if_the_key_locks_while_the_dialog_is_open(inbox):
     inbox.open_files(send_request(inbox, "a"))
     inbox.context.approving.unlock("user1", secret())
-    inbox.context.look_at_lock()
+    inbox.context.refresh_lock()
     dialog = inbox.ask_to_reject()
     dialog.reason.setText("Nobody told me")
     inbox.context.approving.lock()
     inbox.click(dialog.primary)
-    assert "token_rejected" not in inbox.acts()
+    assert "token_rejected" not in inbox.event_names()
     assert dialog.passphrase.isEnabled()
     dialog.passphrase.setText(PASSPHRASE)
     inbox.click(dialog.primary)

@@ -73,7 +73,7 @@ def test_import_returns_to_the_open_token(keyless_stage, start):
         keyless_stage.choose(pem)
         user.choose_from_menu("Import")
     else:
-        keyless_stage.turn_to(1)
+        keyless_stage.select_page(1)
         user.click_and_choose("Import", pem)
     import_key(user)
     assert keyless_stage.page.review.approve.isVisible()

@@ -99,7 +99,7 @@ def test_first_key_is_created_and_backed_up_by_keyboard(live):
 
 def test_every_page_warns_that_keys_are_in_memory_only(live):
     for page in range(3):
-        live.turn_to(page)
+        live.select_page(page)
         assert "Keys are in memory only" in visible_text(live.window)
     assert live.window.close()  # there is no key to lose
 

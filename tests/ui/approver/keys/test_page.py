@@ -227,7 +227,7 @@ def test_backup_is_discarded_unless_recovery_code_is_confirmed(stage):
     assert "Group 1 differs" in visible_text(dialog)
     stage.click(dialog.cancel)
     assert (stage.dialogs(BackupDialog), path.exists()) == ([], False)
-    assert stage.acts() == ["backup_begun", "backup_failed"]
+    assert stage.event_names() == ["backup_begun", "backup_failed"]
 
 
 def test_backup_cannot_be_confirmed_after_discarding_it_failed(stage):
@@ -240,7 +240,7 @@ def test_backup_cannot_be_confirmed_after_discarding_it_failed(stage):
     path.mkdir()  # a folder cannot be removed with unlink()
     dialog.written.setText(dialog.code.text())
     stage.click(dialog.cancel)
-    assert (dialog.trouble.isVisible(), dialog.primary.isEnabled()) == (True, False)
+    assert (dialog.message_bar.isVisible(), dialog.primary.isEnabled()) == (True, False)
     stage.click(dialog.cancel)
     assert stage.dialogs(BackupDialog) == []
 
@@ -248,7 +248,7 @@ def test_backup_cannot_be_confirmed_after_discarding_it_failed(stage):
 # --- Adding a smart card key and approving with it ---
 
 
-MADE: set[str] = set()
+CREATED: set[str] = set()
 """Serial numbers of the cards on which a key was generated."""
 
 
@@ -259,13 +259,13 @@ class Link:
         key = CardKey("0a", "approver", another_key().public)
         tries = say("Only a few PIN attempts remain.")
         card = Card("/x.so", "", "my card", "model", "maker", (), tries)
-        keys_by_serial = ((serial, (key,) * (serial in MADE)) for serial in ("007", "008"))
+        keys_by_serial = ((serial, (key,) * (serial in CREATED)) for serial in ("007", "008"))
         return tuple(replace(card, serial=serial, keys=keys) for serial, keys in keys_by_serial)
 
-    def make(self, serial, _ident, _label, _pin, **_which) -> None:
-        MADE.add(serial)
+    def make(self, serial, _key_id, _label, _pin, **_which) -> None:
+        CREATED.add(serial)
 
-    def unlock(self, _serial, _ident, _pin, **_which) -> bool:
+    def unlock(self, _serial, _key_id, _pin, **_which) -> bool:
         return False
 
     def sign(self, info) -> bytes:
@@ -277,7 +277,7 @@ class Link:
 @pytest.fixture
 def insert(keyless_stage):
     def inserted(link=lambda _module: Link()) -> CardDialog:
-        MADE.clear()
+        CREATED.clear()
         keyless_stage.store.on_cards = SmartCardKeys(keyless_stage.places.keys_folder, link)
         keyless_stage.open_window()
         keyless_stage.controller.at_keys().card.click()
@@ -288,7 +288,7 @@ def insert(keyless_stage):
 
 def test_key_generated_on_selected_smart_card_can_approve(keyless_stage, insert):
     dialog = insert()
-    dialog.look_by("/x.so")
+    dialog.scan_module("/x.so")
     keyless_stage.settle()
     assert "Only a few PIN attempts remain" in dialog.tries.text()
     assert "needs a spare approver" in visible_text(
@@ -303,12 +303,12 @@ def test_key_generated_on_selected_smart_card_can_approve(keyless_stage, insert)
     dialog.make.click()
     assert not dialog.make.isEnabled()
     keyless_stage.settle()
-    assert (dialog.choice.currentIndex(), MADE) == (1, {"008"})
+    assert (dialog.choice.currentIndex(), CREATED) == (1, {"008"})
     assert not dialog.make.isVisible()
     assert "Key name" in dialog.primary.toolTip()
     dialog.name.setText("mine")
     keyless_stage.click(dialog.primary)
-    assert "is ready to use" in keyless_stage.controller.keys.trouble.accessibleName()
+    assert "is ready to use" in keyless_stage.controller.keys.message_bar.accessibleName()
     assert "needs a spare approver" in _cards(keyless_stage)[0].accessibleDescription()
     keyless_stage.open()
     keyless_stage.signs_with = "mine"
@@ -325,7 +325,7 @@ def test_card_dialog_can_be_cancelled_during_slow_search(keyless_stage, insert):
 
     dialog = insert(slow)
     assert "Searching for smart cards" in dialog.choice.currentText()
-    dialog.look_by("/x.so")
+    dialog.scan_module("/x.so")
     dialog.cancel.click()
     assert keyless_stage.dialogs(CardDialog) == []
     release.set()
@@ -346,7 +346,7 @@ def test_card_dialog_shows_vendor_command_if_pin_cannot_generate_keys(keyless_st
 
 @pytest.fixture
 def keys(approver: Stage) -> Stage:
-    approver.turn_to(1)
+    approver.select_page(1)
     return approver
 
 
@@ -395,7 +395,7 @@ def test_key_panel_shows_state_fingerprint_and_backup_status(keys):
 
 def test_keys_page_reports_missing_and_damaged_keys(keyless_stage):
     keyless_stage.open_window()
-    keyless_stage.turn_to(1)
+    keyless_stage.select_page(1)
     assert "No key yet" in visible_text(_page(keyless_stage))
     damaged = keyless_stage.places.keys_folder / "old.key.json"
     damaged.write_bytes(b"{}")
@@ -421,7 +421,7 @@ def test_accessible_name_of_each_button_includes_the_key_name(keys):
 def test_key_panel_shows_user_names_and_unlocked_state(keys):
     keys.open()
     keys.approve(keep=True)
-    keys.turn_to(1)
+    keys.select_page(1)
     assert "signs as user1, admin" in visible_text(_cards(keys)[0])
     assert "unlocked" in visible_text(_cards(keys)[0])
     keys.context.lock()
@@ -439,7 +439,7 @@ def test_new_key_prompts_for_backup_then_public_key_export(keys):
     type_twice(asked.passphrase)
     keys.keyring.is_broken = True
     keys.click(asked.primary)
-    assert asked.trouble.isVisible()
+    assert asked.message_bar.isVisible()
     keys.keyring.is_broken = False
     keys.click(asked.primary)  # nothing has to be retyped
     steps, key_info = keys.dialog(NewKeyStepsDialog), keys.store.key_info("second")
@@ -458,7 +458,7 @@ def test_new_key_prompts_for_backup_then_public_key_export(keys):
     keys.choose(target)
     keys.click(steps.primary)
     assert parse_public_pem(target.read_bytes()).fingerprint() == key_info.fingerprint
-    assert str(target) in visible_text(_page(keys).trouble)
+    assert str(target) in visible_text(_page(keys).message_bar)
     assert (steps.primary.text(), steps.cancel.isVisible()) == ("Done", False)
     steps.primary.click()
     assert [p.accessibleName() for p in _cards(keys)] == ["Key second", "Key user1"]
@@ -476,12 +476,12 @@ def test_imported_openssl_key_can_sign(keys):
     asked.old.setText("another pass")
     type_twice(asked.passphrase)
     keys.click(asked.primary)
-    assert asked.trouble.isVisible()
+    assert asked.message_bar.isVisible()
     assert (asked.old.text(), asked.focusWidget()) == ("", asked.old)
     asked.old.setText("pem pass")  # the only field that has to be retyped
     keys.click(asked.primary)
     assert keys.dialogs(TaskDialog) == []
-    assert f"Keep {pem} locked away" in visible_text(_page(keys).trouble)
+    assert f"Keep {pem} locked away" in visible_text(_page(keys).message_bar)
     keys.open()
     keys.signs_with, keys.signs_as = "imported", "officer1"
     saved = keys.approve()
@@ -495,7 +495,7 @@ def test_wrong_file_type_is_reported_before_dialog_opens(keys):
         ("Restore a backup...", b'{"format": "approver-gui/roster/1"}', "This is a roster"),
     ):
         _press(keys, label, keys.write_file(content, "other"))
-        assert message in visible_text(_page(keys).trouble)
+        assert message in visible_text(_page(keys).message_bar)
         _press(keys, label)  # the file dialog is cancelled
         assert keys.dialogs(TaskDialog) == []
 
@@ -504,10 +504,10 @@ def test_public_key_export_never_overwrites_a_file(keys):
     target = keys.drive / "user1.public.pem"
     for is_written in (True, False):
         _press(keys, "Export public key...", target)
-        message = visible_text(_page(keys).trouble)
+        message = visible_text(_page(keys).message_bar)
         assert ("Public key of user1 exported" in message) is is_written
     assert parse_public_pem(target.read_bytes())
-    assert "public_key_exported" in keys.acts()
+    assert "public_key_exported" in keys.event_names()
     for label in ("Export public key...", "Back up..."):  # the file dialog is cancelled
         _press(keys, label)
         assert keys.dialogs(TaskDialog) == []
@@ -520,7 +520,7 @@ def _back_up(keys: Stage) -> tuple[Path, str]:
     target = keys.drive / "user1.key-backup.json"
     _press(keys, "Back up...", target)
     code = _finish_backup(keys)
-    assert "Key user1 backed up" in visible_text(_page(keys).trouble)
+    assert "Key user1 backed up" in visible_text(_page(keys).message_bar)
     return target, code
 
 
@@ -528,7 +528,7 @@ def _finish_backup(keys: Stage) -> str:
     asked = keys.dialog(BackupDialog)
     asked.passphrase.setText("wrong wrong wrong")
     keys.click(asked.primary)
-    assert (asked.trouble.isVisible(), asked.code.isVisible()) == (True, False)
+    assert (asked.message_bar.isVisible(), asked.code.isVisible()) == (True, False)
     assert [*keys.drive.glob("*.key-backup.json")] == []
     asked.passphrase.setText(PASSPHRASE)
     keys.click(asked.primary)
@@ -559,7 +559,7 @@ def test_backup_shows_recovery_code_once_and_can_be_restored(keys):
     asked.code.setText(code.lower().replace("-", " "))
     keys.click(asked.primary)
     assert keys.store.key_info("user1").fingerprint == before
-    assert "Key user1 restored from backup" in visible_text(_page(keys).trouble)
+    assert "Key user1 restored from backup" in visible_text(_page(keys).message_bar)
     assert "Restored from its backup 2026-03-14" in visible_text(_cards(keys)[0])
 
 
@@ -569,7 +569,7 @@ def test_passphrase_can_be_changed(keys):
     asked.old.setText(PASSPHRASE)
     type_twice(asked.passphrase, OTHER_PASSPHRASE)
     keys.click(asked.primary)
-    assert "Passphrase of key user1 changed" in visible_text(_page(keys).trouble)
+    assert "Passphrase of key user1 changed" in visible_text(_page(keys).message_bar)
     keys.store.unlock("user1", secret(OTHER_PASSPHRASE)).close()
 
 
@@ -584,18 +584,18 @@ def test_deleting_key_requires_typing_its_name(keys):
     assert keys.store.key_infos() == ()
     assert "No key yet" in visible_text(_page(keys))
     assert keys.window.key.accessibleName() == "No key yet"
-    message = visible_text(_page(keys).trouble)
+    message = visible_text(_page(keys).message_bar)
     assert "Key user1 deleted" in message
     assert "secret was not removed" in message  # the secret that remains in the keyring
-    assert _page(keys).trouble.property("panel") == "doubt"
-    keys.turn_to(0)
-    keys.turn_to(1)
-    assert not _page(keys).trouble.isVisible()
+    assert _page(keys).message_bar.property("panel") == "doubt"
+    keys.select_page(0)
+    keys.select_page(1)
+    assert not _page(keys).message_bar.isVisible()
 
 
 def test_deleting_an_unlocked_key_locks_it(keys):
     keys.context.approving.unlock("user1", secret())
-    keys.context.look_at_lock()
+    keys.context.refresh_lock()
     keys.settle()
     _press(keys, "Delete...")
     asked = keys.dialog(DeleteDialog)
@@ -640,7 +640,7 @@ def test_first_steps_report_the_export_if_closed_early(keys, exists):
     keys.choose(path)
     steps.primary.click()
     assert close_early(keys, steps) == ["Cannot write the file"] * exists
-    assert (str(path) in visible_text(_page(keys).trouble)) is not exists
+    assert (str(path) in visible_text(_page(keys).message_bar)) is not exists
 
 
 def test_card_dialog_reports_a_failed_generation_if_closed_early(keyless_stage, insert):
@@ -649,7 +649,7 @@ def test_card_dialog_reports_a_failed_generation_if_closed_early(keyless_stage, 
             raise ApproverError(say("Card full"), say("Detail"), say("Hint"))
 
     dialog = insert(lambda _module: FullCard())
-    dialog.look_by("/x.so")
+    dialog.scan_module("/x.so")
     keyless_stage.settle()
     dialog.pin.setText("123456")
     dialog.make.click()

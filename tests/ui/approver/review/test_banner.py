@@ -17,7 +17,7 @@ from approver_gui.ui.controls.widgets import Label
 from tests.builders import a_service_token
 from tests.flows.approving.payment_attempts import SALARIES, send_payments
 from tests.flows.approving.reviews import accept_request, open_token
-from tests.flows.harness import Harness
+from tests.flows.harness import ApproverHarness
 from tests.keys.stand_ins import another_key
 from tests.payloads.payments.accounts import salary_rows
 from tests.payloads.real_life import payments
@@ -89,7 +89,7 @@ def test_rejection_and_advice_are_in_view_at_double_text_size(
     approver, qapp, tmp_path, is_confirmation
 ):
     (tmp_path / "other").mkdir()
-    harness = Harness(tmp_path / "other")
+    harness = ApproverHarness(tmp_path / "other")
     accept_request(harness)
     harness.approve(open_token(harness))
     opened = open_token(harness)

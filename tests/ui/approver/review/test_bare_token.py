@@ -200,7 +200,7 @@ def test_entry_and_signature_file_have_the_own_signature_despite_a_false_entry(a
     approver.choose(target := approver.folder / "user1.sig.b64")
     approver.click(manual.save)
     assert target.read_bytes() == entry["signature"].encode() + b"\n"
-    assert "user1.sig.b64 is saved in the folder" in visible_text(approver.page.trouble)
+    assert "user1.sig.b64 is saved in the folder" in visible_text(approver.page.message_bar)
 
 
 def test_copy_equals_the_signed_file_and_never_replaces_a_file(approver):
@@ -232,7 +232,7 @@ def test_qr_code_is_shown_on_request_or_at_once_for_a_scanned_token(approver):
     approver.bot.waitUntil(approver.page.review.isVisible)
     approver.approve()
     assert (done.code.isVisible(), "Show this QR code" in done.what.text()) == (True, True)
-    assert "reply_shown" in approver.acts()
+    assert "reply_shown" in approver.event_names()
 
 
 def test_result_with_a_sheet_names_both_files_and_what_the_entry_lacks(approver):
@@ -290,7 +290,7 @@ def test_row_does_not_open_a_newer_file_of_the_same_name(approver, is_signed):
     page.blank.requests.chosen.emit(row)
     approver.settle()
     assert "The file has been replaced" in visible(page)
-    assert approver.acts().count("token_opened") == 1
+    assert approver.event_names().count("token_opened") == 1
     assert [str(it.name) for it in page.finder.inbox.rows] == [str(row.name)] * is_signed
     approver.open_files(path)
     assert page.state.token.digest == newer.digest

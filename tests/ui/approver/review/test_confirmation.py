@@ -26,7 +26,7 @@ from tests.flows.approving.reviews import (
     open_token,
     send_request,
 )
-from tests.flows.harness import USER1, Harness
+from tests.flows.harness import USER1, ApproverHarness
 from tests.keys.stand_ins import PASSPHRASE, secret
 from tests.ui.findings import visible_text
 
@@ -34,8 +34,8 @@ pytestmark = pytest.mark.long
 
 
 @pytest.fixture
-def harness(tmp_path) -> Harness:
-    return Harness(tmp_path)
+def harness(tmp_path) -> ApproverHarness:
+    return ApproverHarness(tmp_path)
 
 
 def keys_of(harness, unlocked=""):
@@ -184,7 +184,7 @@ def test_ticking_flagged_rows_replaces_typing_a_reason_unless_a_new_warning_appe
     assert (dialog.reason.isVisible(), dialog.path.isVisible()) == (False, False)
     dialog.primary.click()
     assert dialog.taken[0].decision.acknowledgement == "Row 3"
-    dialog.go_on()
+    dialog.finish_step()
     dialog.judge(replace(opened, findings=(on_row, later)))
     assert (dialog.reason.isVisible(), dialog.primary.isEnabled()) == (True, False)
 

@@ -14,7 +14,7 @@ def test_rejection_after_an_approval_says_that_it_stays_valid(approver):
     assert "stays valid for the cluster" in visible_text(dialog)
     approver.click(dialog.cancel)
     approver.reject()
-    assert "does not cancel the earlier approval" in visible_text(approver.page.trouble)
+    assert "does not cancel the earlier approval" in visible_text(approver.page.message_bar)
 
 
 def test_signed_login_token_is_not_called_an_approval_or_sent_to_the_coordinator(approver):

@@ -114,7 +114,7 @@ def test_window_names_the_missing_key_folder_until_its_drive_is_connected(stage,
     missing = f"{tmp_path}/usb/keys, which is missing"
     assert missing in visible_text(stage.page)
     assert stage.window.key.accessibleName() == "Key folder missing"
-    stage.turn_to(1)
+    stage.select_page(1)
     assert missing in visible_text(stage.controller.keys)
     stage.open()
     assert missing in visible_text(stage.page)

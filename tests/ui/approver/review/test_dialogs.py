@@ -61,11 +61,11 @@ def open_dialog(show, stage):
         keys: OwnKeys | None = None,
         name: str = "a.json",
     ) -> ApproveDialog:
-        cards, settings = stage.store.key_infos(), Settings(idle_lock_s=300)
-        settings = settings.with_user(cards[0].fingerprint.hex(), "officer1", "crypto-user")
+        key_infos, settings = stage.store.key_infos(), Settings(idle_lock_s=300)
+        settings = settings.with_user(key_infos[0].fingerprint.hex(), "officer1", "crypto-user")
         dialog = ApproveDialog(
             opened=opened(token or a_service_token(service="key-usage"), name=name),
-            keys=keys or OwnKeys(cards, settings, "" if locked else "user1"),
+            keys=keys or OwnKeys(key_infos, settings, "" if locked else "user1"),
             propose=lambda name: HERE.with_name(f"a.{name or 'nobody'}.signed.json"),
             approve=lambda dialog, asked: dialog.taken.append(asked),
             parent=None,
@@ -185,9 +185,9 @@ def test_passphrase_and_unfolded_options_stay_in_view_if_content_scrolls(open_di
 
 
 def test_known_user_is_displayed_and_can_be_changed(open_dialog, show, stage):
-    cards = stage.store.key_infos()
-    known = Settings().with_user(cards[0].fingerprint.hex(), "officer1", "crypto-user")
-    keys, token = OwnKeys(cards, known), opened(a_service_token(service="key-usage"))
+    key_infos = stage.store.key_infos()
+    known = Settings().with_user(key_infos[0].fingerprint.hex(), "officer1", "crypto-user")
+    keys, token = OwnKeys(key_infos, known), opened(a_service_token(service="key-usage"))
     for dialog in (
         open_dialog(),
         show(RejectDialog(token, lambda *_: None, None, keys=keys)),
@@ -199,7 +199,7 @@ def test_known_user_is_displayed_and_can_be_changed(open_dialog, show, stage):
         assert (signer.known.isVisible(), dialog.focusWidget()) == (False, signer.username)
         QTest.keyClicks(signer.username, "eve")
         assert signer.decision == Decision("user1", "eve", "crypto-user")
-    assert open_dialog(keys=OwnKeys(cards, Settings())).username.isVisible()
+    assert open_dialog(keys=OwnKeys(key_infos, Settings())).username.isVisible()
 
 
 def test_user_name_is_required_and_used_in_proposed_file_name(open_dialog, stage):
@@ -278,8 +278,8 @@ def test_input_is_kept_for_retry_after_failure(open_dialog):
     dialog.primary.click()
     dialog.fail(WRONG)
     assert "Wrong passphrase" in visible_text(dialog)
-    kept = (dialog.reason.text(), dialog.path.text(), dialog.keep.isChecked())
-    assert kept == ("It is me", "/media/stick/other.json", True)
+    stored = (dialog.reason.text(), dialog.path.text(), dialog.keep.isChecked())
+    assert stored == ("It is me", "/media/stick/other.json", True)
     assert (dialog.focusWidget(), dialog.passphrase.text()) == (dialog.passphrase, "")
     assert not dialog.primary.isEnabled()
     dialog.passphrase.setText("right")
@@ -299,23 +299,23 @@ def test_error_disappears_when_its_field_is_edited(open_dialog, show, stage):
         dialog.passphrase.setText("wrong")
         dialog.fail(WRONG)
         QTest.keyClicks(dialog.reason, "a")
-        assert dialog.trouble.isVisible()
+        assert dialog.message_bar.isVisible()
         QTest.keyClicks(dialog.passphrase, "r")
-        assert not dialog.trouble.isVisible()
+        assert not dialog.message_bar.isVisible()
 
         dialog.fail(misplaced_secret_error(REASON))
         dialog.signer.take_unlocked("user1")  # clears the passphrase
-        assert dialog.trouble.isVisible()
+        assert dialog.message_bar.isVisible()
         QTest.keyClick(dialog.reason, Qt.Key.Key_Backspace)
-        assert not dialog.trouble.isVisible()
+        assert not dialog.message_bar.isVisible()
 
 
 def test_editing_keeps_a_message_that_replaced_the_error(open_dialog):
     dialog = open_dialog()
     dialog.fail(WRONG)
-    dialog.trouble.show_done("Saved")
+    dialog.message_bar.show_done("Saved")
     QTest.keyClicks(dialog.passphrase, "r")
-    assert dialog.trouble.isVisible()
+    assert dialog.message_bar.isVisible()
 
 
 def test_token_that_expires_while_dialog_is_open_requires_reason(open_dialog, qtbot):

@@ -18,7 +18,7 @@ from tests.builders import (
 )
 from tests.flows.approving.operation import DESPITE_FINDINGS, a_sheet, write_token
 from tests.flows.approving.reviews import accept_request, open_token, send_request
-from tests.flows.harness import USER1, Harness
+from tests.flows.harness import USER1, ApproverHarness
 from tests.keys.stand_ins import secret
 from tests.ui.findings import visible_text
 
@@ -26,8 +26,8 @@ REGISTRATION = a_registration_token()
 
 
 @pytest.fixture
-def harness(tmp_path) -> Harness:
-    return Harness(tmp_path)
+def harness(tmp_path) -> ApproverHarness:
+    return ApproverHarness(tmp_path)
 
 
 def review(show, harness, opened) -> ReviewView:

@@ -43,7 +43,7 @@ from tests.flows.approving.operation import (
     write_token,
 )
 from tests.flows.approving.reviews import accept_request, open_token, send_request
-from tests.flows.harness import USER1, Harness
+from tests.flows.harness import USER1, ApproverHarness
 from tests.keys.stand_ins import secret
 from tests.payloads.real_life import EXTREMES, SUPPLIERS, payments
 from tests.ui.findings import MARKUP, column, opened, visible_text
@@ -59,19 +59,19 @@ def view(show) -> ReviewView:
 
 
 @pytest.fixture
-def cards(stage):
+def key_infos(stage):
     return stage.store.key_infos()
 
 
-def _show(view, token: Token | None = None, cards=(), now=NOW) -> None:
-    view.show_opened(opened(token, now), cards, now)
+def _show(view, token: Token | None = None, key_infos=(), now=NOW) -> None:
+    view.show_opened(opened(token, now), key_infos, now)
 
 
 # --- Headline ---
 
 
 @pytest.mark.parametrize(
-    ("token", "headline", "act", "looks", "warned"),
+    ("token", "headline", "button_text", "appearance", "warned"),
     [
         (a_service_token(service="key-usage"), "Allow one use of private key 0x220d?",
          "Approve...", ("note", "primary"), ["may sign anything with this key"]),
@@ -94,13 +94,13 @@ def _show(view, token: Token | None = None, cards=(), now=NOW) -> None:
     ],
 )  # fmt: skip
 def test_worst_finding_sets_banner_and_approve_button(
-    view, cards, token, headline, act, looks, warned
+    view, key_infos, token, headline, button_text, appearance, warned
 ):
-    _show(view, a_service_token(service="quorum"), cards)
-    _show(view, token, cards)
+    _show(view, a_service_token(service="quorum"), key_infos)
+    _show(view, token, key_infos)
     assert headline in (view.headline.text(), view.warning.title)
-    assert view.approve.text() == act
-    assert (view.warning.property("panel"), view.approve.property("role")) == looks
+    assert view.approve.text() == button_text
+    assert (view.warning.property("panel"), view.approve.property("role")) == appearance
     assert [fragment for fragment in warned if fragment not in visible_text(view.warning)] == []
     question = translate(opened(token).question)
     assert view.headline.text() == view.headline.accessibleName() == question
@@ -226,8 +226,8 @@ def test_review_offers_an_existing_key_and_for_a_registration_also_a_new_one(vie
         assert (view.bar.other_key.property("role") == "primary") != view.make_key.isVisible()
 
 
-def test_start_reading_method_scrolls_to_the_top_and_focuses_the_headline(view, cards):
-    _show(view, cards=cards)
+def test_start_reading_method_scrolls_to_the_top_and_focuses_the_headline(view, key_infos):
+    _show(view, key_infos=key_infos)
     view.activateWindow()
     view.area.verticalScrollBar().setValue(50)
     view.start_reading()
@@ -238,8 +238,8 @@ def test_start_reading_method_scrolls_to_the_top_and_focuses_the_headline(view, 
 # --- Action bar ---
 
 
-def test_action_bar_fits_any_width_and_uses_one_row_on_laptop(view, cards):
-    _show(view, cards=cards)
+def test_action_bar_fits_any_width_and_uses_one_row_on_laptop(view, key_infos):
+    _show(view, key_infos=key_infos)
     bar = view.bar
     parts = [view.countdown, bar.reject, bar.approve]
     for width in (1200, 1024, 800, 300):
@@ -381,7 +381,7 @@ def test_every_forged_request_shows_a_finding_and_relabels_the_approve_button(st
     stage.window.setUpdatesEnabled(False)  # only the layout is needed
     for number, (name, request) in enumerate(FAULTY_REQUESTS.items()):
         (place := tmp_path / f"{number}").mkdir()
-        opened = request.opened(Harness(place))
+        opened = request.opened(ApproverHarness(place))
         page.show_state(opened)
         page.review.start_reading()
         for _pass in range(PASSES):
@@ -456,7 +456,7 @@ def test_large_payload_shows_reading_progress(approver):
         file.truncate(len(large))
     approver.window.open_files([approver.drive / "request.token.json"])
     approver.bot.waitUntil(approver.page.reading.isVisible)
-    assert approver.page.reading.words.text().startswith("Reading salaries.csv: ")
+    assert approver.page.reading.message_label.text().startswith("Reading salaries.csv: ")
     approver.settle()
     assert not approver.page.reading.isVisible()
 
@@ -477,9 +477,9 @@ def test_extreme_payloads_do_not_break_review_layout(approver):
 
 
 @pytest.fixture
-def harness(tmp_path) -> Harness:
+def harness(tmp_path) -> ApproverHarness:
     (tmp_path / "other").mkdir()
-    return Harness(tmp_path / "other")
+    return ApproverHarness(tmp_path / "other")
 
 
 def test_request_has_no_countdown_and_is_accepted_instead_of_approved(view, harness):

@@ -12,7 +12,7 @@ from tests.ui.coordinator.shown_pages import CoordinatorEnv
 
 def scan_drives(window) -> None:
     for _scan in range(3):
-        window.look()
+        window.scan()
 
 
 def file_names_in(folder: Path) -> set[str]:
@@ -55,6 +55,6 @@ class TwoDrives:
 
     def request_token(self):
         self.window.add(*(acceptance_file(self.stored, name) for name in ("user2", "user3")))
-        self.window.press(self.window.page.request_view.act)
+        self.window.press(self.window.page.request_view.main_button)
         scan_drives(self.window)
-        return self.window.page.board.ceremony
+        return self.window.page.page_state.ceremony

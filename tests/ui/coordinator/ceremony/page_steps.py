@@ -16,7 +16,7 @@ def show_request(window, *operations):
     )
     assert errors == []
     window.settle()
-    return window.page.requests.groups[window.page.board.chosen].requests
+    return window.page.requests.groups[window.page.page_state.chosen].requests
 
 
 def open_confirmation(window, button):
@@ -31,7 +31,7 @@ def current_status(window):
 
 
 def page_problems(window):
-    return [str(problem.words) for problem in current_status(window).problems]
+    return [str(problem.message) for problem in current_status(window).problems]
 
 
 def expire_token(window):

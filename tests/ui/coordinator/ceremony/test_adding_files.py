@@ -43,7 +43,7 @@ def coordinator(tmp_path) -> CoordinatorHarness:
 
 
 def told(log: NewEvents | CeremonyEventLog) -> list[str]:
-    return [str(event.words) for event in log.entries]
+    return [str(event.message) for event in log.entries]
 
 
 def add(coordinator, ceremony_id, *files, is_found=False):
@@ -179,7 +179,7 @@ def test_event_log_starts_with_the_token_request_or_the_direct_operation(coordin
     ceremony = coordinator.request()
     (first,) = first_events(ceremony).entries
     assert first.at == ceremony.requested_at
-    assert str(first.words).startswith("Token issued: ")
+    assert str(first.message).startswith("Token issued: ")
     stage = Executed(Receipt(NOW, say("It was done.")))
     run = DirectOperation("an id", coordinator.a_signing(), a_user_ref(), NOW, stage)
     begun = "Started immediately: no approvals are needed."
@@ -205,7 +205,7 @@ def test_added_files_create_events_and_record_approval_times(coordinator):
 
 def test_event_log_stays_short_by_grouping_and_limiting_events():
     log = CeremonyEventLog().plus(NewEvents(NOW, (), strangers=("a", "b")))
-    log = log.tell(NOW, Verdict.GOOD, say("An approval."))
+    log = log.add(NOW, Verdict.GOOD, say("An approval."))
     log = log.plus(NewEvents(NOW, (), strangers=("c", "d")))
     assert told(log) == ["Not for this token: a, b, c and 1 more", "An approval."]
     assert log.of_stage(Collecting(), ReadyToExecute(), NOW) is log

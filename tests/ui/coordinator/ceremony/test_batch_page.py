@@ -39,7 +39,7 @@ def test_batch_tracks_approvals_and_signs_each_file_once(batch_ui, coordinator_u
     assert batch_ui.page.ceremony_list.list.count() == 1
     assert view.headline.text() == "Send the tokens to the approvers"
     assert view.clock.time_label.text() == "10:00"
-    assert not bar.act.isEnabled()
+    assert not bar.main_button.isEnabled()
     batch_ui.approve(first, third)
     assert batch_ui.statuses == [
         "enough approvals",
@@ -48,18 +48,18 @@ def test_batch_tracks_approvals_and_signs_each_file_once(batch_ui, coordinator_u
     ]
     assert view.rows.index(0, 1).data() == "2 of 2: user2, user3"
     assert view.headline.text() == "2 of 3 files have enough approvals"
-    assert bar.act.text() == "Sign 2 files now"
-    batch_ui.press(bar.act)
+    assert bar.main_button.text() == "Sign 2 files now"
+    batch_ui.press(bar.main_button)
     assert view.headline.text() == "2 signed; 0 of the other 1 have enough approvals"
     batch_ui.approve(second)
-    assert bar.act.text() == "Sign 1 file now"
-    batch_ui.press(bar.act)
+    assert bar.main_button.text() == "Sign 1 file now"
+    batch_ui.press(bar.main_button)
     assert view.headline.text() == "Signed: 3 of 3 files"
     assert all(
         ceremony.stage.name == "executed" for ceremony in coordinator_ui.state.ceremonies
     )
     assert coordinator_ui.harness.asked_for(Sign) == 3
-    assert not bar.act.isVisible()
+    assert not bar.main_button.isVisible()
     wanted = []
     batch_ui.page.ending.like_asked.connect(wanted.append)
     bar.like.trigger()
@@ -91,7 +91,7 @@ def test_token_requests_can_be_stopped_and_resumed(batch_ui, coordinator_ui):
 def test_lost_session_stops_token_requests_and_is_reported(batch_ui, coordinator_ui):
     coordinator_ui.lose_at(GenerateToken)
     batch_ui.begin_all()
-    assert "The session has ended" in visible_text(batch_ui.page.trouble)
+    assert "The session has ended" in visible_text(batch_ui.page.message_bar)
     assert batch_ui.statuses == ["not requested yet"] * 3
     assert not batch_ui.bar.again.isVisible()  # hidden until the next login
 
@@ -106,12 +106,12 @@ def test_batch_page_logs_unrelated_files_without_changing_any_tally(batch_ui, co
         ceremony.tally for ceremony in ceremonies
     ]
     batch_ui.view.table.activated.emit(batch_ui.view.rows.index(1, 0))
-    assert batch_ui.page.board.deed is ceremonies[1]
+    assert batch_ui.page.page_state.execution is ceremonies[1]
     listed = batch_ui.page.ceremony_list.list
     assert listed.isVisible()
     assert (
         listed.item(0).text()
-        == f"3 files\n0 of 3 ready, 10:00 left\n{batch_ui.page.board.live[0].operation_id}"
+        == f"3 files\n0 of 3 ready, 10:00 left\n{batch_ui.page.page_state.live[0].operation_id}"
     )
     listed.itemClicked.emit(listed.item(0))
     assert batch_ui.view.isVisible()
@@ -119,7 +119,7 @@ def test_batch_page_logs_unrelated_files_without_changing_any_tally(batch_ui, co
 
 def test_retry_requests_tokens_only_for_expired_files(batch_ui, coordinator_ui):
     batch_ui.approve(batch_ui.begin_all()[0])
-    batch_ui.press(batch_ui.bar.act)
+    batch_ui.press(batch_ui.bar.main_button)
     coordinator_ui.pass_time(601)
     batch_ui.page.tick()
     batch_ui.settle()
@@ -145,17 +145,17 @@ def test_cancelling_batch_ends_all_ceremonies_after_confirmation(batch_ui, coord
     assert batch_ui.statuses == ["cancelled"] * 3
     batch_ui.press(batch_ui.bar.away)
     assert not coordinator_ui.state.ceremonies
-    assert not batch_ui.page.board.batches
+    assert not batch_ui.page.page_state.batches
 
 
 def test_signatures_can_be_saved_together_or_individually(batch_ui, coordinator_ui):
     batch_ui.approve(*batch_ui.begin_all())
-    batch_ui.press(batch_ui.bar.act)
+    batch_ui.press(batch_ui.bar.main_button)
     assert batch_ui.page.unsaved() == 3
     batch_ui.page.show_ceremony(coordinator_ui.state.ceremonies[0].id)
     coordinator_ui.choose(coordinator_ui.folder / "alone.sig")
     batch_ui.press(batch_ui.page.outcome.save)
-    batch_ui.page.show_ceremony(batch_ui.page.board.batches[0].id)
+    batch_ui.page.show_ceremony(batch_ui.page.page_state.batches[0].id)
     assert batch_ui.statuses == ["signed, saved as alone.sig", "signed", "signed"]
     assert batch_ui.bar.save.text() == "Save 2 signatures..."
     batch_ui.bar.save.click()
@@ -178,9 +178,9 @@ def test_saved_crls_that_share_a_number_are_reported(batch_ui, coordinator_ui):
     batch_ui.page.execution.batches.add(Batch("", tuple(items)))
     batch_ui.settle()
     batch_ui.approve(*coordinator_ui.state.ceremonies)
-    batch_ui.press(batch_ui.bar.act)
+    batch_ui.press(batch_ui.bar.main_button)
     assert "b.der has CRL number 4" in " ".join(batch_ui.statuses)
-    batch_ui.press(batch_ui.bar.act)
+    batch_ui.press(batch_ui.bar.main_button)
     dialog = coordinator_ui.dialog(ConfirmExecutionDialog)
     dialog.reason.setText("A test")
     batch_ui.press(dialog.primary)
@@ -188,7 +188,7 @@ def test_saved_crls_that_share_a_number_are_reported(batch_ui, coordinator_ui):
     batch_ui.press(coordinator_ui.dialog(SaveBatchDialog).primary)
     assert batch_ui.page.unsaved() == 0
     problem = "a.crl and b.crl are different CRLs with the same number, 4."
-    assert problem in visible_text(batch_ui.page.trouble)
+    assert problem in visible_text(batch_ui.page.message_bar)
 
 
 def test_batch_signed_without_approvals_has_no_close_button(batch_ui, coordinator_ui):
@@ -222,7 +222,7 @@ def test_batch_continues_one_file_at_a_time_if_second_token_is_refused(
         assert batch_ui.view.headline.text().startswith(f"One file at a time: {signed} of 3")
         assert not batch_ui.bar.again.isVisible()
         batch_ui.approve(*coordinator_ui.state.live())
-        batch_ui.press(batch_ui.bar.act)
+        batch_ui.press(batch_ui.bar.main_button)
     assert batch_ui.view.headline.text() == "Signed: 3 of 3 files"
     assert coordinator_ui.harness.asked_for(GenerateToken) == len(BATCH_FILES) + 1
     assert coordinator_ui.harness.asked_for(Sign) == len(BATCH_FILES)
@@ -234,7 +234,9 @@ def test_error_that_ends_a_batch_does_not_replace_another(coordinator_ui):
     page, rest = driver.page, (say("The drive is full."), say("Try again."))
     page._model.fail(RefusedError(say("Signature not saved"), *rest))
 
-    page.execution.batches._end(page.board.chosen, RefusedError(say("Batch halted"), *rest))
+    page.execution.batches._end(
+        page.page_state.chosen, RefusedError(say("Batch halted"), *rest)
+    )
 
-    assert "Signature not saved" in visible_text(page.trouble)
-    assert "Batch halted" in visible_text(page.trouble)
+    assert "Signature not saved" in visible_text(page.message_bar)
+    assert "Batch halted" in visible_text(page.message_bar)

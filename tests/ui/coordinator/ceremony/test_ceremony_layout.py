@@ -48,7 +48,7 @@ def request_archive(stage) -> CeremonyPage:
 
 
 def approve(stage, page: CeremonyPage) -> None:
-    ceremony = page.board.ceremony
+    ceremony = page.page_state.ceremony
     token = stage.signed_by(ceremony, "user2", "user3")
     sheet = approved_sheet(ceremony.sheet, "user2", "user3")
     stage.do(lambda flow: flow.add(ceremony.id, [("a.json", token), ("a.sheet.json", sheet)]))
@@ -76,15 +76,15 @@ def menu_of(view) -> set[str]:
 def test_each_step_of_an_honest_ceremony_is_short_and_has_one_main_button(stage):
     page = request_archive(stage)
     assert_calm(page, "Copy to stick", most_words=70)
-    place = page.view.act.geometry()
+    place = page.view.main_button.geometry()
     stage.press(page.view.send_button)
     assert_calm(page, "Add replies...", most_words=70)
     assert "Drop or paste replies here" in visible_text(page)
     assert page.view.box.watch.currentText() == "stick"
     approve(stage, page)
     assert_calm(page, "Sign with release-key")
-    assert page.view.act.geometry().contains(place.center())
-    stage.press(page.view.act)
+    assert page.view.main_button.geometry().contains(place.center())
+    stage.press(page.view.main_button)
     assert_calm(page, "Save to stick")
     stage.press(page.outcome.save_button)
     assert_calm(page, "New operation...", most_words=70)  # with the OpenSSL command
@@ -108,7 +108,7 @@ def test_rare_actions_are_in_the_menu(stage):
     others = {"Add replies...", "Scan QR code...", "New operation...", "Cancel operation..."}
     assert menu_of(page.view) == viewing | sending | others
     approve(stage, page)
-    stage.press(page.view.act)
+    stage.press(page.view.main_button)
     saving = {"Save the signature...", "Copy to clipboard", "Signature format"}
     evidence = {"Save receipt as...", "Receipt as QR code...", "Report..."}
     others = {"Sign another file like this...", "Remove from list"}
@@ -129,7 +129,7 @@ def test_start_of_token_is_not_offered_if_sheets_are_required(coordinator_ui):
 def test_buttons_of_a_question_have_no_icons(stage):
     has_icons = []
 
-    def look(question: QMessageBox) -> None:
+    def inspect_dialog(question: QMessageBox) -> None:
         box = question.findChild(QDialogButtonBox)
         hint = QStyle.StyleHint.SH_DialogButtonBox_ButtonsHaveIcons
         has_icons.append(bool(box.style().styleHint(hint, None, box)))
@@ -137,6 +137,6 @@ def test_buttons_of_a_question_have_no_icons(stage):
         question.reject()
 
     page = request_archive(stage)
-    stage.when_modal(QMessageBox, look)
+    stage.when_modal(QMessageBox, inspect_dialog)
     stage.press(page.view.give_up)
     assert has_icons == [False, False, False]

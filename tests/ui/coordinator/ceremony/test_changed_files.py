@@ -7,7 +7,7 @@ import pytest
 from PySide6.QtWidgets import QApplication
 
 from approver_gui.flows.ceremony.model import Executed
-from approver_gui.flows.ceremony.operations.payload import MAX_KEPT_BYTES, PayloadSource
+from approver_gui.flows.ceremony.operations.payload import MAX_CONTENT_BYTES, PayloadSource
 from approver_gui.flows.ceremony.operations.signatures import OutputForm
 from approver_gui.hsm.requests import ListUsers
 from approver_gui.hsm.types import Hash
@@ -59,9 +59,9 @@ def test_double_click_sends_nothing_if_the_file_has_changed(window, button):
     window.settle()
     assert f"{CHANGED} Nothing was sent." in window.text
     assert window.form.approver_preview.preview.attached_sheet.preview.raw == NEW
-    assert not window.page.board.rows()
+    assert not window.page.page_state.rows()
     window.press(control)
-    assert len(window.page.board.rows()) == 1
+    assert len(window.page.page_state.rows()) == 1
     assert window.form.notice.isHidden()
 
 
@@ -206,7 +206,7 @@ def test_transaction_opens_the_form_and_says_whether_a_rejection_binds(window, d
     wallet.form.take(window.write(ethereum_payment(chain=56)))
     window.settle()
     first = window.send()
-    earlier = window.page.board.chosen
+    earlier = window.page.page_state.chosen
     window.add(token_rejection(first.token, "user2"))
     window.expire()
     window.write(data)
@@ -224,7 +224,7 @@ def test_transaction_opens_the_form_and_says_whether_a_rejection_binds(window, d
 
 def test_batch_skips_a_changed_file_and_points_to_its_row(window):
     window.request(window.pay, window.write(b"rent", "rent.csv"))
-    batch_id, view = window.page.board.chosen, window.page.batch_view
+    batch_id, view = window.page.page_state.chosen, window.page.batch_view
     window.cancel()
     window.write(NEW)
     window.press(view.bar.again)
@@ -282,7 +282,7 @@ def test_two_live_operations_from_one_path_keep_their_tokens_until_one_is_void(w
 
 def test_open_request_and_its_void_token_are_not_replaced(window):
     window.review()
-    window.press(window.page.request_view.act)
+    window.press(window.page.request_view.main_button)
     (token,) = window.stage.state.live()
     window.poll()
     (folder,) = window.stage.drive.iterdir()
@@ -292,7 +292,7 @@ def test_open_request_and_its_void_token_are_not_replaced(window):
     window.copy(window.request())
     assert {*folder.iterdir()} == files
     window.cancel()
-    later_id = window.page.board.chosen
+    later_id = window.page.page_state.chosen
     window.page.show_ceremony(token.id)
     window.press(window.page.outcome.again)
     assert window.stage.state.live()[0].operation.payload.content == OLD
@@ -315,7 +315,7 @@ def test_rejection_in_the_old_folder_is_shown_with_the_new_token(window):
     assert visible_text(window.page.view).count(REJECTION_REASON) == 1
     assert "user2 rejected the earlier content" in window.text
     window.sign(new)
-    assert isinstance(window.page.board.ceremony.stage, Executed)
+    assert isinstance(window.page.page_state.ceremony.stage, Executed)
     window.write(NEW + NEW)
     window.request()
     assert REJECTION_REASON not in window.text
@@ -327,7 +327,7 @@ def test_rejection_in_the_old_folder_is_shown_with_the_new_token(window):
 def test_reviewed_content_is_kept_and_the_page_advises_withdrawing(window):
     window.review()
     window.write(NEW)
-    window.press(window.page.request_view.act)
+    window.press(window.page.request_view.main_button)
     assert f"{CHANGED} The token is for the reviewed content." in window.text
     assert window.stage.state.live()[0].operation.payload.content == OLD
     window.cancel()
@@ -357,7 +357,7 @@ def test_warning_after_signing_lasts_as_long_as_the_change(window):
 
 
 def test_recipients_are_only_told_if_the_changed_file_was_too_large_to_keep(window):
-    os.truncate(window.pay, MAX_KEPT_BYTES + 1)
+    os.truncate(window.pay, MAX_CONTENT_BYTES + 1)
     window.choose(key="free-key")
     window.press(window.form.ask)
     window.write(NEW)

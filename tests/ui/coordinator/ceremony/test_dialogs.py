@@ -58,7 +58,7 @@ class SendDialogDriver:
 
     def see(self, *media: Path) -> None:
         self.media = media
-        self.watch.look()
+        self.watch.scan()
         self.stage.settle()
 
     @property
@@ -79,13 +79,13 @@ def test_token_is_copied_unchanged_to_several_drives_and_read_back(send_ui, coor
     dialog = send_ui.open()
     assert dialog.primary.text() == "Copy to stick"
     assert send_ui.copy(dialog, coordinator_ui.folder / "gone") == set()
-    assert "Cannot write the file" in visible_text(dialog.trouble)
+    assert "Cannot write the file" in visible_text(dialog.message_bar)
     assert send_ui.copy(dialog, coordinator_ui.drive) == send_ui.everything
     assert "checked by reading it back" in visible_text(dialog.result_panel)
     compared = comparison_digest(send_ui.ceremony.token, send_ui.ceremony.sheet)
     assert dialog.digest.words == to_pgp_words(compared)[:8]
     assert dialog.cancel.text() == "Close"
-    assert "token_handed_out" in coordinator_ui.acts()
+    assert "token_handed_out" in coordinator_ui.event_names()
     send_ui.copy(dialog, coordinator_ui.drive)
     assert len(list(coordinator_ui.drive.glob("*/[!.]*"))) == 3
     assert "An identical token file already exists" in visible_text(dialog.result_panel)

@@ -35,8 +35,8 @@ def renew(env):
 def request_after_review(env, *operations):
     requests = show_request(env, *operations)
     env.add(*(acceptance_file(it, name) for it in requests for name in ("user2", "user3")))
-    env.press(env.page.request_view.act)
-    return env.page.board.live
+    env.press(env.page.request_view.main_button)
+    return env.page.page_state.live
 
 
 def test_token_that_is_repeated_with_a_review_is_not_offered_again(env):
@@ -45,8 +45,8 @@ def test_token_that_is_repeated_with_a_review_is_not_offered_again(env):
     expire_token(env)
     (token,) = request_after_review(env)
     env.approve(token)
-    env.press(env.page.view.act)
-    assert [*env.page.board.rows()] == [token.id]
+    env.press(env.page.view.main_button)
+    assert [*env.page.page_state.rows()] == [token.id]
     assert "It may be a rejection" in visible_text(env.page.outcome)
 
 
@@ -59,11 +59,11 @@ def test_stopped_batch_does_not_offer_files_that_were_signed_since(env):
     env.stage.context.state_changed.disconnect(stop)
     expire_token(env)
     env.begin_all()
-    env.approve(*env.page.board.live)
-    env.press(env.bar.act)
-    env.page.show_ceremony(env.page.board.batches[0].id)
+    env.approve(*env.page.page_state.live)
+    env.press(env.bar.main_button)
+    env.page.show_ceremony(env.page.page_state.batches[0].id)
     assert not env.bar.again.isVisible()
-    assert len(env.page.board.rows()) == 1
+    assert len(env.page.page_state.rows()) == 1
 
 
 def test_unreadable_file_outlasts_a_new_token_until_it_is_read(env):
@@ -96,7 +96,7 @@ def test_truncated_rejection_outlasts_the_execution_of_a_batch(env, name):
     env.add((name, token_rejection(tokens[1].token)[1][:-40]))
     (problem,) = page_problems(env)
     env.approve(*tokens)
-    env.press(env.bar.act)
+    env.press(env.bar.main_button)
     assert page_problems(env) == [problem]
 
 
@@ -119,10 +119,13 @@ def test_open_request_warns_if_its_file_was_signed_separately(env):
     expire_token(env)
     token = env.begin()
     env.approve(token)
-    env.press(env.page.view.act)
+    env.press(env.page.view.main_button)
     (request_id,) = env.page.requests.groups
-    assert [*env.page.board.rows()] == [request_id, token.id]
-    buttons = {expired.id: env.page.outcome.again, request_id: env.page.request_view.act}
+    assert [*env.page.page_state.rows()] == [request_id, token.id]
+    buttons = {
+        expired.id: env.page.outcome.again,
+        request_id: env.page.request_view.main_button,
+    }
     for item_id, button in buttons.items():
         env.page.show_ceremony(item_id)
         assert (
@@ -134,7 +137,7 @@ def test_open_request_warns_if_its_file_was_signed_separately(env):
 
 def test_request_does_not_warn_of_an_execution_before_it_was_created(env):
     env.approve(env.begin())
-    env.press(env.page.view.act)
+    env.press(env.page.view.main_button)
     request_after_review(env)
     expire_token(env)
     assert page_problems(env) == []
@@ -157,11 +160,11 @@ def test_rejection_after_an_unreviewed_token_expired_is_on_its_page(env, is_batc
 def test_batch_names_an_unknown_outcome(env):
     env.approve(*env.begin_all())
     env.stage.harness.faults[Sign] = fail_after(unknown_outcome())
-    env.press(env.bar.act)
+    env.press(env.bar.main_button)
     env.stage.log_in()
     assert env.view.headline.text().endswith("outcome unknown: 1")
-    file = batch_status(env.page.board, env.page.board.chosen).file_statuses[0]
-    assert str(file.words).startswith("outcome unknown, may have been signed")
+    file = batch_status(env.page.page_state, env.page.page_state.chosen).file_statuses[0]
+    assert str(file.message).startswith("outcome unknown, may have been signed")
 
 
 def test_new_token_is_not_suggested_below_a_rejection(env):
@@ -176,7 +179,7 @@ def test_transaction_with_an_unknown_outcome_offers_no_new_tokens(logged_in_ui):
     window.begin()
     window.approve("user2", "user3")
     logged_in_ui.harness.faults[Sign] = fail_after(unknown_outcome())
-    window.press(window.view.act)
+    window.press(window.view.main_button)
     logged_in_ui.log_in()
     assert "Outcome unknown" in visible_text(window.outcome)
     assert not window.outcome.again.isVisible()

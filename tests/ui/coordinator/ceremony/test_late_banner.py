@@ -26,7 +26,7 @@ def drives(coordinator_ui):
     drives = TwoDrives(coordinator_ui)
     drives.ceremony = drives.request_token()
     approve_on_drive(drives.window, drives.folder, drives.ceremony)
-    drives.window.press(drives.window.page.view.act)
+    drives.window.press(drives.window.page.view.main_button)
     drives.connect("a")
     return drives
 
@@ -41,7 +41,7 @@ def test_rejection_is_noticed_while_another_operation_is_selected(drives):
     page = drives.window.page
     other = drives.window.begin()
     reject(drives)
-    assert (page.board.chosen, WARNING in visible_text(page.late)) == (other.id, True)
+    assert (page.page_state.chosen, WARNING in visible_text(page.late)) == (other.id, True)
     assert "Executed, then rejected" in page.ceremony_list.list.item(1).text()
 
 
@@ -74,16 +74,16 @@ def test_warning_stays_on_the_page_after_selecting_another_operation(drives):
 def test_warning_survives_a_restart_until_it_is_closed_with_a_reason(drives):
     reject(drives)
     window = CoordinatorEnv(drives.window.stage.restart())
-    window.look()
+    window.scan()
     assert WARNING in visible_text(window.page.late)
     window.page.late.close_warning.click()
     (dialog,) = window.stage.dialogs(CloseWarningDialog)
     assert not dialog.primary.isEnabled()
     dialog.reason.setText("Payment recalled")
     window.press(dialog.primary)
-    window.look()
+    window.scan()
     assert window.page.late.isHidden()
-    assert "late_rejection_closed" in window.stage.acts()
+    assert "late_rejection_closed" in window.stage.event_names()
 
 
 def test_background_error_does_not_replace_the_error_of_an_action(drives):
@@ -91,7 +91,10 @@ def test_background_error_does_not_replace_the_error_of_an_action(drives):
     model.fail(RefusedError(say("First"), say("Details"), say("Hint")))
     model.noticed.emit(RefusedError(say("Second"), say("A"), say("B")))
     reject(drives)
-    assert ("First" in visible_text(page.trouble), "Second" in visible_text(page.trouble)) == (
+    assert (
+        "First" in visible_text(page.message_bar),
+        "Second" in visible_text(page.message_bar),
+    ) == (
         True,
         True,
     )
@@ -106,7 +109,7 @@ def test_batch_marks_only_the_rejected_file(coordinator_ui):
     (folder,), live = coordinator_ui.drive.glob("key-usage-*"), coordinator_ui.state.live()
     approve_on_drive(window, folder, *live)
     scan_drives(window)
-    window.press(window.bar.act)
+    window.press(window.bar.main_button)
     facts = rejection.Rejection(
         live[1].token.digest, "user1", "Wrong account", live[1].sheet.sheet.made_at
     )

@@ -34,8 +34,8 @@ def checks(ceremony):
 
 
 def alarms(table):
-    events = table.page.board.event_log(table.ceremony.id).entries
-    return [str(it.words) for it in events if it.verdict and it.verdict.value != "good"]
+    events = table.page.page_state.event_log(table.ceremony.id).entries
+    return [str(it.message) for it in events if it.verdict and it.verdict.value != "good"]
 
 
 @pytest.fixture
@@ -54,7 +54,7 @@ def test_signature_counts_for_its_key_whatever_the_file_name(collecting_ui, form
         collecting_ui.add(collecting_ui.stage.write_file(data, "user3.dat"))
     else:
         collecting_ui.hand_out().with_name("user3.dat").write_bytes(data)
-        collecting_ui.look()
+        collecting_ui.scan()
     assert (approvers(collecting_ui.ceremony), alarms(collecting_ui)) == (["user2"], [])
     (added,) = collecting_ui.stage.journal.find(JournalEvent.FILES_ADDED)
     assert added.texts("sha256") == (sha256(data).hexdigest(),)
@@ -95,13 +95,13 @@ def test_watched_folder_warns_only_about_signatures_meant_for_this_token(collect
     unrelated = {"a.bin": NOISE, "payment.sig": b64encode(NOISE), "user2.sig": earlier}
     for name, data in {**unrelated, "old.json": json_entry(earlier)}.items():
         (folder / name).write_bytes(data)
-    collecting_ui.look()
+    collecting_ui.scan()
     assert (checks(collecting_ui.ceremony), alarms(collecting_ui)) == ([], [])
     assert "Not for this token: old.json, user2.sig" in collecting_ui.happened
     hashed_twice = key_of("user3").sign(sha256(collecting_ui.ceremony.token.digest).digest())
     (folder / "x.bin").write_bytes(hashed_twice)
     (folder / "user1.sig").write_bytes(token_signature("stranger", collecting_ui.ceremony))
-    collecting_ui.look()
+    collecting_ui.scan()
     assert (checks(collecting_ui.ceremony), len(alarms(collecting_ui))) == (["M13"], 2)
 
 
@@ -109,14 +109,16 @@ def test_watched_folder_warns_only_about_signatures_meant_for_this_token(collect
 @pytest.mark.parametrize("name", ["user2.sig", "user3.sig", "signature.bin"])
 @pytest.mark.parametrize("way", ["added", "watched"])
 def test_signature_counts_once_its_public_key_is_dropped(logged_in_ui, name, way):
-    logged_in_ui.keeper.save(logged_in_ui.keeper.load().with_key("crypto-user/user2", None))
+    logged_in_ui.roster_store.save(
+        logged_in_ui.roster_store.load().with_key("crypto-user/user2", None)
+    )
     table = CeremonyDriver(logged_in_ui)
     data = token_signature("user2", table.ask_to_sign())
     if way == "added":
         table.add((name, data))
     else:
         table.hand_out().with_name(name).write_bytes(data)
-        table.look()
+        table.scan()
     assert approvers(table.ceremony) == []
     drop_on(table.page, logged_in_ui.write_file(public_pem("user2"), "user2.pub"))
     table.settle()
@@ -132,7 +134,9 @@ def test_signature_counts_once_its_public_key_is_dropped(logged_in_ui, name, way
 @pytest.mark.long
 @pytest.mark.parametrize("way", ["added", "watched"])
 def test_missing_key_warning_ends_only_for_the_file_that_now_counts(logged_in_ui, way):
-    logged_in_ui.keeper.save(logged_in_ui.keeper.load().with_key("crypto-user/user2", None))
+    logged_in_ui.roster_store.save(
+        logged_in_ui.roster_store.load().with_key("crypto-user/user2", None)
+    )
     table = CeremonyDriver(logged_in_ui)
     ceremony, folder = table.ask_to_sign(), table.hand_out().parent
     for name, signer in (("user2.sig", "user2"), ("signature.bin", "stranger")):
@@ -140,7 +144,7 @@ def test_missing_key_warning_ends_only_for_the_file_that_now_counts(logged_in_ui
             table.add((name, token_signature(signer, ceremony)))
         else:
             (folder / name).write_bytes(token_signature(signer, ceremony))
-            table.look()
+            table.scan()
     warning = "No public key is known for user2" if way == "added" else "user2.sig"
     assert visible_text(table.page.view).count(warning) == 1
 
@@ -162,7 +166,7 @@ def test_batch_assigns_each_signature_to_its_token_and_signs_without_a_question(
         token_signature(name, c) for c in batch.begin_all() for name in ("user2", "user3")
     ]
     batch.add(*(("signature.bin", data) for data in reversed(signed)))
-    batch.bar.act.click()
+    batch.bar.main_button.click()
     batch.settle()
     assert batch.statuses == ["signed"] * 3
 
@@ -205,12 +209,12 @@ def test_missing_sheet_is_a_note_until_the_user_has_returned_one(collecting_ui):
     collecting_ui.add(
         ("user2.sheet.json", approved_sheet(collecting_ui.ceremony.sheet, "user2"))
     )
-    collecting_ui.stage.press(collecting_ui.page.view.act)
+    collecting_ui.stage.press(collecting_ui.page.view.main_button)
     collecting_ui.settle()
     assert isinstance(collecting_ui.ceremony.stage, Executed)
     collecting_ui.ask_to_sign("second.json", b"{}")
     approve_without_sheets(collecting_ui)
-    collecting_ui.stage.press(collecting_ui.page.view.act)
+    collecting_ui.stage.press(collecting_ui.page.view.main_button)
     dialog = collecting_ui.stage.dialog(ConfirmExecutionDialog)
     assert "but not the sheet: user2." in visible_text(dialog)
     assert "no record of a sheet from user3." in visible_text(dialog)
@@ -225,7 +229,7 @@ def test_missing_sheet_is_a_warning_if_the_user_has_accepted_a_request(collectin
 
 @pytest.mark.long
 def test_signature_does_not_count_if_the_policy_requires_sheets(logged_in_ui):
-    logged_in_ui.keeper.save(replace(a_roster(), policy=Policy(requires_sheet=True)))
+    logged_in_ui.roster_store.save(replace(a_roster(), policy=Policy(requires_sheet=True)))
     table = CeremonyDriver(logged_in_ui)
     table.ask_to_sign()
     approve_without_sheets(table)
@@ -261,7 +265,7 @@ def test_each_unusable_signature_gets_one_warning_with_the_reason(collecting_ui,
             collecting_ui.add((name, data))
         else:
             (folder / name).write_bytes(data)
-            collecting_ui.look()
+            collecting_ui.scan()
         assert len(alarms(collecting_ui)) == number
         assert any(it.startswith(name) and reason in it for it in alarms(collecting_ui))
     assert approvers(collecting_ui.ceremony) == []
@@ -285,24 +289,24 @@ def test_digest_files_and_payload_cause_no_warning_and_no_delay(logged_in_ui):
         "user3.sig": token_signature("user3", table.ceremony),
     }.items():
         (folder / name).write_bytes(data)
-    table.look()
+    table.scan()
     assert alarms(table) == []
-    logged_in_ui.press(table.page.view.act)
+    logged_in_ui.press(table.page.view.main_button)
     table.settle()
     assert isinstance(table.ceremony.stage, Executed)
 
 
 @pytest.mark.long
 def test_signatures_are_reassigned_once_after_swapped_keys_are_corrected(logged_in_ui):
-    right, ids = logged_in_ui.keeper.load(), ["crypto-user/user2", "crypto-user/user3"]
+    right, ids = logged_in_ui.roster_store.load(), ["crypto-user/user2", "crypto-user/user3"]
     swapped = right.with_key(ids[0], key_of("user3").public)
-    logged_in_ui.keeper.save(swapped.with_key(ids[1], key_of("user2").public), ids)
+    logged_in_ui.roster_store.save(swapped.with_key(ids[1], key_of("user2").public), ids)
     table = CeremonyDriver(logged_in_ui)
     table.ask_to_sign()
     approve_without_sheets(table)
     assert table.headline == "2 of 2 approvals"
     assert "roster's key" not in visible_text(table.page.view)
-    logged_in_ui.keeper.save(right, ids)
+    logged_in_ui.roster_store.save(right, ids)
     for _ in range(2):
         logged_in_ui.do(lambda flow: flow.reload_roster())
         assert approvers(table.ceremony) == ["user2", "user3"]
@@ -346,7 +350,7 @@ def test_incomplete_journal_excuses_a_user_only_after_one_confirmed_execution(
     table = CeremonyDriver(logged_in_ui)
     table.ask_to_sign()
     approve_without_sheets(table)
-    logged_in_ui.press(table.page.view.act)
+    logged_in_ui.press(table.page.view.main_button)
     dialog = logged_in_ui.dialog(ConfirmExecutionDialog)
     assert "but not the sheet: user2, user3." in visible_text(dialog)
     assert not dialog.primary.isEnabled()
@@ -360,15 +364,15 @@ def test_incomplete_journal_excuses_a_user_only_after_one_confirmed_execution(
 
 @pytest.mark.long
 def test_refusal_of_an_outdated_key_advises_checking_the_roster(logged_in_ui):
-    outdated = logged_in_ui.keeper.load().with_key(
+    outdated = logged_in_ui.roster_store.load().with_key(
         "crypto-user/user2", key_of("outdated").public
     )
-    logged_in_ui.keeper.save(outdated, ["crypto-user/user2"])
+    logged_in_ui.roster_store.save(outdated, ["crypto-user/user2"])
     table = CeremonyDriver(logged_in_ui)
     table.ask_to_sign()
     table.add(
         *((name, token_signature(name, table.ceremony)) for name in ("outdated", "user3"))
     )
-    logged_in_ui.press(table.page.view.act)
+    logged_in_ui.press(table.page.view.main_button)
     table.settle()
     assert "Check that the roster contains the keys" in visible_text(logged_in_ui.window)

@@ -15,7 +15,7 @@ from approver_gui.flows.ceremony.model import Deadline, DeadlineSource, VoidReas
 from approver_gui.flows.ceremony.operations.admin import (
     CreateUserOperation,
 )
-from approver_gui.flows.files import unreadable
+from approver_gui.flows.user_files import unreadable
 from approver_gui.hsm.answers import Signature
 from approver_gui.hsm.requests import GenerateToken, Sign
 from approver_gui.hsm.types import Role
@@ -51,7 +51,7 @@ def at(coordinator_ui) -> CoordinatorEnv:
 def signed(at) -> CoordinatorEnv:
     """Provide the page after a document has been signed."""
     at.ready()
-    at.press(at.page.view.act)
+    at.press(at.page.view.main_button)
     return at
 
 
@@ -59,7 +59,7 @@ def test_new_ceremony_page_shows_the_approvals_needed_and_the_time_left(at):
     view, outcome = at.page.view, at.page.outcome
     assert visible_text(at.page._views) == ""
     assert not at.page.ceremony_list.isVisible()
-    for button in (view.act, outcome.again):
+    for button in (view.main_button, outcome.again):
         button.clicked.emit()  # does nothing without a ceremony
     for action in (view.give_up, view.hand_out, view.read_aloud, outcome.save):
         action.trigger()
@@ -73,10 +73,12 @@ def test_new_ceremony_page_shows_the_approvals_needed_and_the_time_left(at):
     assert view.clock.time_label.text() == "10:00"
     until = "Expires 12:10:00 UTC (assuming 10 minutes)"
     assert view.clock.time_label.accessibleName() == f"10:00 left, {until}"
-    assert view.act.text() == "Sign with release-key"
-    assert view.act.accessibleName() == "Sign payment-0042.json with key release-key now"
-    assert not view.act.isEnabled()
-    assert view.act.accessibleDescription() == "2 approvals missing"
+    assert view.main_button.text() == "Sign with release-key"
+    assert (
+        view.main_button.accessibleName() == "Sign payment-0042.json with key release-key now"
+    )
+    assert not view.main_button.isEnabled()
+    assert view.main_button.accessibleDescription() == "2 approvals missing"
     assert not view.bar.missing.isVisible()
     assert view.title.text() == "payment-0042.json"
     assert not view.steps.isVisible()
@@ -92,7 +94,7 @@ def test_new_ceremony_page_shows_the_approvals_needed_and_the_time_left(at):
     digest = ceremony.token.digest.hex()
     assert f"Token issued: {digest[:4]} {digest[4:8]} ..." == at.happened[0]
     at.page.show_ceremony("no such")
-    assert at.page.board.chosen == ceremony.id
+    assert at.page.page_state.chosen == ceremony.id
     assert not view.problems.isVisible()
     cluster_state = at.stage.state.cluster_state
     leaky = tuple(replace(key, is_extractable=True) for key in cluster_state.keys)
@@ -145,13 +147,13 @@ def test_last_approval_is_shown_once_and_enables_signing(at):
     drop_on(at.page, path)
     at.settle()
     assert view.headline.text() == "1 of 2 approvals"
-    assert at.said == []
+    assert at.status_messages == []
     at.stage.choose(at.stage.write_file(at.stage.signed_by(ceremony, "user3"), "b.json"))
     at.press(view.add_files)
     assert view.headline.text() == "2 of 2 approvals"
-    assert at.said == []  # The status line does not repeat the page.
-    assert view.act.isEnabled()
-    assert view.act.property("role") == "primary"
+    assert at.status_messages == []  # The status line does not repeat the page.
+    assert view.main_button.isEnabled()
+    assert view.main_button.property("role") == "primary"
     assert (view.segments.done, view.segments.needed) == (2, 2)
     at.stage.choose()
     at.press(view.add_files)
@@ -185,17 +187,17 @@ def test_missing_required_person_is_reported(at):
     ceremony = at.begin()
     at.add(("a.json", at.stage.signed_by(ceremony, "user1", "user2")))
     assert "An approval from Person user3 is still missing." in visible_text(at.page.view)
-    assert at.page.view.act.accessibleDescription() == "1 approval missing"
-    assert not at.page.view.act.isEnabled()
+    assert at.page.view.main_button.accessibleDescription() == "1 approval missing"
+    assert not at.page.view.main_button.isEnabled()
 
 
 def test_long_file_name_is_left_off_button_but_kept_in_accessible_name(at):
     signing, name = at.stage.a_signing(), f"{'very-' * 30}long.json"
     at.begin(replace(signing, payload=replace(signing.payload, name=name)))
     view = at.page.view
-    assert view.act.text() == "Sign with release-key"
-    assert view.act.sizeHint().width() <= at.page.width()
-    assert name in view.act.accessibleName()
+    assert view.main_button.text() == "Sign with release-key"
+    assert view.main_button.sizeHint().width() <= at.page.width()
+    assert name in view.main_button.accessibleName()
     at.stage.settle()
     assert view.headline.width() <= view.width()
 
@@ -209,11 +211,11 @@ def test_list_of_folders_to_watch_is_updated_when_drives_change(at):
 
     assert names() == ["No folder", "Choose a folder..."]
     at.media = (at.stage.drive,)
-    at.look()
+    at.scan()
     watch.activated.emit(1)
     at.settle()
     at.media = ()
-    at.look()
+    at.scan()
     # still watched while it is unplugged
     assert names() == ["No folder", "stick", "Choose a folder..."]
     at.page.watch.watch = replace(at.page.watch.watch, is_crowded=True)
@@ -240,10 +242,10 @@ def test_approval_in_watched_folder_is_counted_while_another_ceremony_is_shown(a
     at.settle()
     assert at.page.watch._timer.isActive()
     at.stage.write_file(at.stage.signed_by(new, "user2"), "new.json")
-    at.look()
-    at.look()
+    at.scan()
+    at.scan()
     assert len(at.stage.state.ceremony(new.id).tally.votes) == 1
-    assert at.page.board.chosen == old.id
+    assert at.page.page_state.chosen == old.id
     at.do(lambda flow: flow.forget(new.id))
     assert not at.page.watch._timer.isActive()  # no live token remains
 
@@ -258,9 +260,9 @@ def test_destination_folder_is_watched_after_the_token_is_sent(at):
     at.press(dialog.primary)
     assert at.page.watch.watch.folder == at.stage.drive
     assert at.happened[0].endswith("checked by reading it back.")
-    at.look()
-    at.look()
-    assert at.page.board.deed.files == ()
+    at.scan()
+    at.scan()
+    assert at.page.page_state.execution.files == ()
     at.stage.pass_time(601)
     at.page.tick()
     at.settle()
@@ -280,12 +282,12 @@ def test_cancelling_needs_confirmation_and_ended_ceremony_can_be_closed(at):
     assert at.page.outcome.headline.text() == "Cancelled. Nothing was executed."
     at.stage.harness.faults[GenerateToken] = fail_before(hsm_refusal())
     at.press(at.page.outcome.again)
-    assert "The cluster refused the request" in visible_text(at.page.trouble)
-    at.page.show_ceremony(at.page.board.chosen)
-    assert not at.page.trouble.isVisible()
+    assert "The cluster refused the request" in visible_text(at.page.message_bar)
+    at.page.show_ceremony(at.page.page_state.chosen)
+    assert not at.page.message_bar.isVisible()
     at.press(at.page.outcome.away)
     assert at.stage.state.ceremonies == ()
-    assert at.page.board.deed is None
+    assert at.page.page_state.execution is None
 
 
 def test_retry_is_not_offered_if_operation_password_was_wiped(coordinator_ui):
@@ -299,7 +301,7 @@ def test_retry_is_not_offered_if_operation_password_was_wiped(coordinator_ui):
         coordinator_ui.context.do(lambda flow: flow.delete_tokens())
         ceremony = coordinator_ui.request(operation)
         coordinator_ui.do(lambda flow, ceremony_id=ceremony.id: flow.forget(ceremony_id))
-        assert page.board.chosen == ceremony.id
+        assert page.page_state.chosen == ceremony.id
         assert page.outcome.again.isVisible() is is_offered
 
 
@@ -307,23 +309,25 @@ def test_buttons_are_disabled_while_waiting_for_cluster(at):
     at.ready()
     at.stage.hold(Sign)
     view = at.page.view
-    view.act.click()
+    view.main_button.click()
     at.stage.bot.waitUntil(at.stage.reached.is_set, timeout=60_000)
-    assert not any(button.isEnabled() for button in (view.act, view.give_up, view.hand_out))
+    assert not any(
+        button.isEnabled() for button in (view.main_button, view.give_up, view.hand_out)
+    )
     assert view.bar.missing.text() == "Waiting for a response..."
     assert view.bar.waiting.isVisible()
-    view.act.clicked.emit()  # a second click, from any source
+    view.main_button.clicked.emit()  # a second click, from any source
     assert at.stage.reached.wait(60)
     at.stage.context.flow.session.abort()
     at.settle()
     assert at.stage.harness.asked_for(Sign) == 0
     assert at.ending.name == "void"
-    assert at.page.trouble.isVisible()
+    assert at.page.message_bar.isVisible()
 
 
 def test_signature_is_shown_in_each_format_and_can_be_saved(signed):
     outcome, forms = signed.page.outcome, signed.ending.receipt.forms
-    assert "Signed and verified" in signed.said
+    assert "Signed and verified" in signed.status_messages
     for at, shown in enumerate((forms.base64, forms.der.hex(), forms.raw.hex())):
         outcome.form.actions()[at].trigger()
         assert "".join(outcome.signature.toPlainText().split()) == shown
@@ -338,7 +342,7 @@ def test_signature_is_shown_in_each_format_and_can_be_saved(signed):
     signed.press(outcome.save)
     signed.stage.when_modal(QFileDialog, insist)
     signed.press(outcome.save)
-    assert "Cannot write the file" in visible_text(signed.page.trouble)
+    assert "Cannot write the file" in visible_text(signed.page.message_bar)
     assert taken.read_bytes() == b"older"
     path = signed.stage.drive / "a.sig"
     signed.stage.choose(path)
@@ -350,7 +354,7 @@ def test_signature_is_shown_in_each_format_and_can_be_saved(signed):
     asked: list[str] = []
     signed.page.ending.report_asked.connect(asked.append)
     outcome.report.trigger()
-    assert asked == [signed.page.board.deed.id]
+    assert asked == [signed.page.page_state.execution.id]
 
 
 def test_unverified_signature_is_not_reported_as_success(at):
@@ -358,7 +362,7 @@ def test_unverified_signature_is_not_reported_as_success(at):
     at.stage.harness.faults[Sign] = alter_response(
         lambda response: Signature(response.key_reference, bytes(len(response.signature)))
     )
-    at.press(at.page.view.act)
+    at.press(at.page.view.main_button)
     assert at.ending.name == "unproven"
     outcome = at.page.outcome
     assert outcome.headline.text() == "The signature does not verify. Do not use it."
@@ -385,12 +389,12 @@ def test_files_are_not_added_and_an_error_is_shown_if_the_journal_cannot_be_writ
     ceremony = at.begin()
     at.stage.journal.fails_at = ("files_added", "token_void")
     at.add(("a.json", at.stage.signed_by(ceremony, "user2")))
-    assert at.page.trouble.isVisible()
-    assert at.page.board.deed.files == ()
+    assert at.page.message_bar.isVisible()
+    assert at.page.page_state.execution.files == ()
     at.stage.pass_time(601)
     at.page.tick()
     at.settle()
-    assert at.page.trouble.isVisible()
+    assert at.page.message_bar.isVisible()
     assert at.ending.name == "void"
     at.stage.journal.fails_at = ()
 
@@ -400,7 +404,7 @@ def test_save_error_goes_when_the_signature_is_saved(signed, tmp_path):
     for name in ("used", "unused"):
         signed.stage.choose(tmp_path / name)
         signed.press(signed.page.outcome.save)
-        assert signed.page.trouble.isVisible() is (name == "used")
+        assert signed.page.message_bar.isVisible() is (name == "used")
 
 
 def test_showing_the_receipt_as_qr_codes_completes_the_last_step(signed):

@@ -75,7 +75,7 @@ def test_token_is_sent_if_the_journal_has_a_copy(collecting_ui):
     send_tokens(
         [collecting_ui.ceremony], collecting_ui.stage.drive, collecting_ui.stage.journal
     )
-    collecting_ui.look()
+    collecting_ui.scan()
     assert collecting_ui.headline == "0 of 2 approvals"
 
 
@@ -97,7 +97,7 @@ def test_approval_of_the_previous_token_is_in_its_row_until_the_user_signs_again
     else:
         for name, data in files:
             (folder / name).write_bytes(data)
-        collecting_ui.look()
+        collecting_ui.scan()
     assert visible_text(collecting_ui.page.view).count("Signed the previous token") == 1
     assert (row(collecting_ui, "user3"), page_problems(collecting_ui)) == (
         "Signed the previous token",
@@ -154,7 +154,7 @@ def test_unreadable_text_outlasts_other_pasted_text_and_the_execution(collecting
     collecting_ui.add(
         ("Pasted text", approved(collecting_ui.ceremony.original, "user2", "user3"))
     )
-    collecting_ui.act()
+    collecting_ui.click_main_button()
     assert collecting_ui.headline == "Signed and verified"
     assert page_problems(collecting_ui)[0].startswith("Pasted text")
 
@@ -181,7 +181,7 @@ def test_batch_names_a_late_signer_until_they_sign_again(coordinator_ui):
     assert page_problems(batch) == [
         "user3 signed an earlier token. Ask them to sign the new one."
     ]
-    batch.approve(*batch.page.board.live)
+    batch.approve(*batch.page.page_state.live)
     assert (page_problems(batch), current_status(batch).next_action) == ([], NextAction.EXECUTE)
 
 
@@ -247,7 +247,7 @@ def test_review_takes_replies_after_its_token_expires(coordinator_ui):
     window = CoordinatorEnv(coordinator_ui)
     (stored,) = show_request(window)
     window.add(acceptance_file(stored, "user1"), acceptance_file(stored, "user2"))
-    window.press(window.page.request_view.act)
+    window.press(window.page.request_view.main_button)
     expire_token(window)
     window.add(("user3.json", acceptance_file(stored, "stranger")[1]))
     assert "cannot be verified" in visible_text(window.page.outcome.problems)
@@ -261,10 +261,13 @@ def test_late_approval_of_a_reviewed_token_is_not_called_damaged(coordinator_ui)
     window = CoordinatorEnv(coordinator_ui)
     (stored,) = show_request(window)
     window.add(acceptance_file(stored, "user1"), acceptance_file(stored, "user2"))
-    window.press(window.page.request_view.act)
+    window.press(window.page.request_view.main_button)
     expire_token(window)
-    window.add(*approval(window.page.board.deed, "user2"))
-    assert window.said[-1] == "user2.signed.sheet.json: Ask user2 to sign the new token."
+    window.add(*approval(window.page.page_state.execution, "user2"))
+    assert (
+        window.status_messages[-1]
+        == "user2.signed.sheet.json: Ask user2 to sign the new token."
+    )
     assert page_problems(window) == []
 
 
@@ -272,7 +275,7 @@ def test_review_says_that_its_cancelled_token_stays_valid(coordinator_ui):
     window = CoordinatorEnv(coordinator_ui)
     (stored,) = show_request(window)
     window.add(acceptance_file(stored, "user1"), acceptance_file(stored, "user2"))
-    window.press(window.page.request_view.act)
+    window.press(window.page.request_view.main_button)
     window.do(lambda flow: flow.forget(flow.session.require_login().live()[0].id))
     window.press(window.page.outcome.view_review)
     assert "stays valid" in visible_text(window.page.request_view.problems)
@@ -334,7 +337,7 @@ def test_missing_file_outlasts_a_new_token_as_a_possible_rejection(collecting_ui
     collecting_ui.add(collecting_ui.stage.drive / "missing.json")
     renew_token(collecting_ui)
     (problem,) = current_status(collecting_ui).problems
-    assert str(problem.words).startswith("missing.json")
+    assert str(problem.message).startswith("missing.json")
     assert problem.may_be_rejection
 
 
@@ -352,5 +355,5 @@ def test_only_the_first_hundred_findings_of_a_check_are_problems(collecting_ui, 
     assert [text[:8] for text in listed[:100]] == [f"{at:03}.json" for at in range(100)]
     assert listed[100:-1] == summary
     assert listed[-1].startswith("z.json: This file is not signed")
-    log = collecting_ui.page.board.event_log(collecting_ui.ceremony.id)
+    log = collecting_ui.page.page_state.event_log(collecting_ui.ceremony.id)
     assert sum(event.check_id == "M8" for event in log.entries) == count

@@ -54,12 +54,12 @@ def test_reviews_of_a_request_are_collected_and_kept_after_its_token_expires(win
     for name, data in (acceptance_file(stored, "user2"), acceptance_file(stored, "user3")):
         stage.write_file(data, name)
     for _scan in range(3):
-        window.look()
+        window.scan()
     assert view.headline.text() == "2 of 2 ready"
     assert not view.problems.isVisible()
-    window.press(view.act)
+    window.press(view.main_button)
     assert "Reviewed, not confirmed" in visible_text(page.view.approver_statuses)
-    assert page.board.requests == ()
+    assert page.page_state.requests == ()
     window.press(page.view.show_code)
     code = stage.dialog(ShowCodeDialog)
     assert not code.payload.isChecked()
@@ -70,10 +70,10 @@ def test_reviews_of_a_request_are_collected_and_kept_after_its_token_expires(win
     window.settle()
     assert "The reviews are kept" in visible_text(page.outcome)
     window.press(page.outcome.again)
-    ceremony = page.board.ceremony
+    ceremony = page.page_state.ceremony
     window.add(("a.json", stage.signed_by(ceremony, "user2", "user3")))
     window.add(("a.sheet.json", approved_sheet(ceremony.sheet, "user2", "user3")))
-    window.press(page.view.act)
+    window.press(page.view.main_button)
     assert page.outcome.headline.text() == "Signed and verified"
     assert page.requests.groups == {}
 
@@ -86,7 +86,7 @@ def test_request_page_shows_rejections_in_rows_and_unusable_files_in_panels(wind
     assert "Rejected" not in visible_text(view.approver_statuses)
     window.add(rejection_file(stored, "user2", signer="user2"))
     assert view.approver_statuses.cards[0].accessibleName() == "user2: Rejected. Wrong account"
-    window.press(view.act)
+    window.press(view.main_button)
     dialog = window.stage.dialog(RequestTokenDialog)
     assert "Approvers who are ready: 0 of 2" in visible_text(dialog)
     window.press(dialog.primary)
@@ -112,13 +112,13 @@ def test_request_is_listed_after_a_restart_until_it_is_withdrawn(window):
     (stored,) = show_request(window)
     window.add(acceptance_file(stored, "user2"))
     window.do(lambda flow: flow.session.log_out())
-    assert window.page.board.requests == ()
+    assert window.page.page_state.requests == ()
     restarted = CoordinatorEnv(window.stage)
     restarted.settle()
     assert restarted.page.request_view.headline.text() == "1 of 2 ready"
     window.stage.answer(QMessageBox.StandardButton.Discard)
     restarted.press(restarted.page.request_view.give_up)
-    assert restarted.page.board.requests == ()
+    assert restarted.page.page_state.requests == ()
 
 
 @pytest.mark.parametrize("logs_out", [True, False])
@@ -126,7 +126,7 @@ def test_request_reports_a_token_that_a_restart_voided(window, logs_out):
     (stored,), view = show_request(window), window.page.request_view
     window.add(acceptance_file(stored, "user2"), acceptance_file(stored, "user3"))
     assert not view.problems.isVisible()
-    window.press(view.act)
+    window.press(view.main_button)
     if logs_out:
         window.do(lambda flow: flow.session.log_out())
     restarted = CoordinatorEnv(window.stage.restart())
@@ -134,7 +134,7 @@ def test_request_reports_a_token_that_a_restart_voided(window, logs_out):
     view = restarted.page.request_view
     assert view.problems.isVisible()
     assert "belongs to an earlier session" in visible_text(view.problems)
-    assert view.act.isEnabled()
+    assert view.main_button.isEnabled()
 
 
 def test_approver_counts_as_ready_only_after_accepting_every_file_of_a_batch(window):
@@ -151,7 +151,7 @@ def test_approver_counts_as_ready_only_after_accepting_every_file_of_a_batch(win
     assert view.headline.text() == "1 of 2 ready"
     assert "Reviewed 1 of 2 files" in visible_text(view.approver_statuses)
     window.add(acceptance_file(second, "user3"))
-    window.press(view.act)
+    window.press(view.main_button)
     assert window.page.batch_view.headline.text() == "Send the tokens to the approvers"
 
 
@@ -161,11 +161,11 @@ def test_new_password_is_asked_for_when_the_token_is_requested(window):
     stage.harness.raise_m()
     stage.log_in("admin")
     show_request(window, CreateUserOperation("erin", Role.CRYPTO_USER, Secret("placeholder")))
-    window.press(window.page.request_view.act)
+    window.press(window.page.request_view.main_button)
     dialog = stage.dialog(RequestTokenDialog)
     assert not dialog.primary.isEnabled()
     assert "can replace the user's approval key" in visible_text(dialog)
     for field in (dialog.password.first, dialog.password.again):
         field.setText("a long new password")
     window.press(dialog.primary)
-    assert window.page.board.ceremony.operation.username == "erin"
+    assert window.page.page_state.ceremony.operation.username == "erin"

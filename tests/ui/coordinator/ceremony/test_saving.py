@@ -21,7 +21,7 @@ def sign_batch(window):
     window.request(window.pay, window.write(b"rent", "rent.csv"))
     for ceremony in window.stage.state.ceremonies:
         window.add((f"{ceremony.id}.json", window.stage.signed_by(ceremony, "user2", "user3")))
-    window.press(window.page.batch_view.bar.act)
+    window.press(window.page.batch_view.bar.main_button)
 
 
 def save_batch(window, control, folder):

@@ -54,7 +54,7 @@ def ceremony(tmp_path_factory):
 
 
 @pytest.mark.parametrize(
-    ("stage", "verdict", "short", "words", "largest", "error"),
+    ("stage", "verdict", "short", "message", "largest", "error"),
     [
         (Collecting(), None, "collecting", LIVE, "2 more approvals needed to {act}", AGAIN),
         (ReadyToExecute(), None, "ready", LIVE, "Enough approvals: ready to {act}", AGAIN),
@@ -79,10 +79,10 @@ def ceremony(tmp_path_factory):
     ],
 )
 def test_each_stage_has_its_own_verdict_and_status_text(
-    ceremony, stage, verdict, short, words, largest, error
+    ceremony, stage, verdict, short, message, largest, error
 ):
     status = status_of(stage)
-    assert (status.verdict, str(status.short), str(status.words)) == (verdict, short, words)
+    assert (status.verdict, str(status.short), str(status.message)) == (verdict, short, message)
     staged, now = replace(ceremony, stage=stage), ceremony.requested_at + timedelta(seconds=30)
     assert str(headline(staged)) == largest.format(act="sign payment-0042.json")
     left = {"collecting": "0 of 2 approved, 9:30 left", "ready": "ready, 9:30 left"}

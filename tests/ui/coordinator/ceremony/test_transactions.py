@@ -42,7 +42,7 @@ from tests.coins.safe_exports import a_pending_export, export_file
 from tests.coins.wallet import NOBODY, bitcoin_payment, ethereum_payment, safe_transaction
 from tests.flows.ceremony.executing import execute_ceremony
 from tests.flows.cluster_harness import fail_before, hsm_refusal
-from tests.flows.harness import Harness
+from tests.flows.harness import ApproverHarness
 from tests.hsm.approvers import key_of
 from tests.ui.coordinator.ceremony.reply_files import acceptance_file
 from tests.ui.coordinator.transaction_window import TransactionWindow
@@ -206,11 +206,11 @@ def test_psbt_with_three_inputs_is_one_ceremony_with_one_result(window):
         "1 of 2 approvals",
         "Incomplete",
     )
-    assert not view.act.isEnabled()
+    assert not view.main_button.isEnabled()
     window.approve("user3", parts=slice(2, 3))
     assert view.headline.text() == "2 of 2 approvals"
     assert not view.problems.isVisible()
-    window.press(view.act)
+    window.press(view.main_button)
     assert (outcome.headline.text(), window.page.unsaved()) == ("Signed and verified", 1)
     assert "does not broadcast" in visible_text(outcome)
     assert not stage.window.close()
@@ -222,7 +222,7 @@ def test_psbt_with_three_inputs_is_one_ceremony_with_one_result(window):
     assert sorted(file.name for file in path.parent.iterdir()) == ["out.psbt", *receipts]
     assert window.page.unsaved() == 0
     window.press(outcome.away)
-    assert (stage.state.ceremonies, window.page.board.batches) == ((), ())
+    assert (stage.state.ceremonies, window.page.page_state.batches) == ((), ())
 
 
 def test_transaction_is_sent_by_drive_and_collected_from_the_watched_folder(window):
@@ -238,20 +238,20 @@ def test_transaction_is_sent_by_drive_and_collected_from_the_watched_folder(wind
     assert len(list(folder.glob("[!.]*"))) == 7
     assert len(list(folder.glob(f"{parts[0].operation_id}-token-1-part-00[123].json"))) == 3
     (home := stage.folder / "approver").mkdir()
-    opened = Harness(home).flow.open(min(folder.glob("*.json")))
+    opened = ApproverHarness(home).flow.open(min(folder.glob("*.json")))
     assert to_pgp_words(opened.comparison_digest)[:8] == window.view.phrase.words
     for name, data in window.signed_files("user2", parts):
         (folder / name).write_bytes(data)
     for _scan in range(3):
-        window.page.watch.look()
+        window.page.watch.scan()
         window.settle()
     assert window.view.headline.text() == "1 of 2 approvals"
     assert not window.view.problems.isVisible()
     window.add(*window.signed_files("user3", parts))
-    window.press(window.view.act)
+    window.press(window.view.main_button)
     window.press(window.page.transaction_outcome.save_here)
     assert len(list(folder.glob("*.receipt.json"))) == 3
-    assert window.page.board.batch.items[0].saved.parent == folder
+    assert window.page.page_state.batch.items[0].saved.parent == folder
 
 
 def test_transaction_tokens_share_comparison_words_and_are_approved_by_one_qr_reply(window):
@@ -287,7 +287,7 @@ def test_rejection_of_one_token_applies_to_the_whole_transaction(window):
     assert view.approver_statuses.cards[0].accessibleName() == "user3: Rejected. Wrong payee"
     assert window.approver_statuses["user3"] == "Rejected"
     window.add(rejected(parts[2], "user3"))
-    window.press(view.act)
+    window.press(view.main_button)
     dialog = window.stage.dialog(ConfirmExecutionDialog)
     assert len(dialog.findChildren(MessagePanel)) == 1
     assert window.stage.harness.asked_for(Sign) == 0
@@ -299,7 +299,7 @@ def test_rejection_of_one_token_applies_to_the_whole_transaction(window):
 def test_approved_transaction_with_a_stop_needs_a_confirmation(window):
     window.begin(ethereum_payment(NOBODY), "eip155:1", "burn.txt")
     window.approve("user2", "user3")
-    window.press(window.view.act)
+    window.press(window.view.main_button)
     dialog = window.stage.dialog(ConfirmExecutionDialog)
     assert "The transaction has a stop" in visible_text(dialog)
     assert window.stage.harness.asked_for(Sign) == 0
@@ -323,7 +323,7 @@ def test_transaction_is_cancelled_and_requested_again_as_a_whole(window):
     assert outcome.headline.text() == "Token expired. Nothing was executed."
     stage.harness.faults[GenerateToken] = fail_before(hsm_refusal())
     window.press(outcome.again)
-    assert window.page.trouble.isVisible()
+    assert window.page.message_bar.isVisible()
     stage.harness.faults.clear()
     window.press(outcome.again)
     assert (len(stage.state.live()), window.page.ceremony_list.list.count()) == (3, 2)
@@ -349,7 +349,7 @@ def test_report_lists_only_the_ceremonies_of_the_same_attempt_to_sign_a_transact
     window.press(window.outcome.again)
     signed = stage.state.live()
     window.approve("user2", "user3")
-    window.press(window.view.act)
+    window.press(window.view.main_button)
     window.press(window.outcome.receipt_code)
     assert "these 3 receipts" in visible_text(stage.dialog(ReceiptCodeDialog))
     window.press(stage.dialog(ReceiptCodeDialog).cancel)
@@ -370,10 +370,10 @@ def test_report_lists_only_the_ceremonies_of_the_same_attempt_to_sign_a_transact
 def test_receipts_that_do_not_fit_in_qr_codes_are_refused_with_advice(window):
     window.begin(bitcoin_payment(window.point, 64))
     window.approve("user2", "user3")
-    window.press(window.view.act)
+    window.press(window.view.main_button)
     window.press(window.outcome.receipt_code)
-    assert "The 64 receipts do not fit in QR codes" in visible_text(window.page.trouble)
-    assert "USB drive" in visible_text(window.page.trouble)
+    assert "The 64 receipts do not fit in QR codes" in visible_text(window.page.message_bar)
+    assert "USB drive" in visible_text(window.page.message_bar)
     assert window.outcome.steps.marks[-1] == "clock"
 
 
@@ -402,7 +402,7 @@ def test_progress_of_token_requests_is_redrawn_by_a_timer(window):
 def test_result_can_be_saved_after_logging_in_again(window):
     window.begin()
     window.approve("user2", "user3")
-    window.press(window.view.act)
+    window.press(window.view.main_button)
     expected = expected_result(window, bitcoin_payment(window.point, 3))
     window.stage.do(lambda flow: flow.session.log_out())
     window.stage.log_in()
@@ -413,7 +413,7 @@ def test_lost_session_during_signing_is_shown_for_the_whole_transaction(window):
     window.begin()
     window.approve("user2", "user3")
     window.stage.lose_at(Sign)
-    window.press(window.view.act)
+    window.press(window.view.main_button)
     assert window.outcome.headline.text() == "Nothing was executed."
     assert window.stage.controller.lost.again.isVisible()
     assert not window.outcome.save.isVisible()
@@ -423,18 +423,18 @@ def test_psbt_with_three_inputs_is_reviewed_as_one_request_before_tokens_are_req
     page, request_view = window.page, window.page.request_view
     window.prepare()
     window.press(window.operation.review)
-    (stored,) = page.requests.groups[page.board.chosen].requests
+    (stored,) = page.requests.groups[page.page_state.chosen].requests
     assert request_view.title.text() == "payment.psbt"
     window.add(acceptance_file(stored, "user2"), acceptance_file(stored, "user3"))
-    assert request_view.act.text() == "Request tokens"
-    window.press(request_view.act)
+    assert request_view.main_button.text() == "Request tokens"
+    window.press(request_view.main_button)
     assert window.approver_statuses["user2"] == "Reviewed"
     window.stage.pass_time(660)
     page.tick()
     window.settle()
     window.press(window.outcome.again)
     window.approve("user2", "user3")
-    window.press(window.view.act)
+    window.press(window.view.main_button)
     assert page.requests.groups == {}
     unsigned = bitcoin_payment(window.point, 3)
     assert save(window, "x.psbt").read_bytes() == expected_result(window, unsigned)
@@ -451,7 +451,7 @@ def test_ethereum_result_is_saved_with_its_receipt(window, unsigned, label):
     (part,) = window.begin(unsigned, "eip155:1", "payment")
     assert window.view.phrase.words == words_of([part])
     window.approve("user2", "user3")
-    window.press(window.view.act)
+    window.press(window.view.main_button)
     assert window.outcome.save.text() == label
     path = save(window, "x.txt")
     assert path.read_bytes() == expected_result(window, unsigned, "eip155:1")
@@ -478,7 +478,7 @@ def test_unsaved_transaction_can_be_saved_in_full_after_a_restart(
     window.form.network.chain.setText("56")
     window.begin(unsigned, network.removesuffix("56"), "payment")
     window.approve("user2", "user3")
-    window.press(window.view.act)
+    window.press(window.view.main_button)
     expected, path = expected_result(window, unsigned, network), recognising_ui.folder / "x"
     notice = recognising_ui.restart().open_window().controller.unsaved
     assert "signed the transaction payment" in visible_text(notice)
@@ -504,7 +504,7 @@ def test_addresses_advise_a_test_payment_only_on_a_real_cluster(qtbot, is_embedd
 
 
 def test_team_tab_shows_full_addresses_for_the_chosen_network(window):
-    window.stage.turn_to(TEAM)
+    window.stage.select_page(TEAM)
     page = window.stage.controller.team
     window.settle()
     page.quorums.selectRow([row.subject for row in page.quorums.rows.rows].index("treasury"))

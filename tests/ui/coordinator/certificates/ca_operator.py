@@ -17,7 +17,7 @@ class CaOperator(CoordinatorDriver):
     people: list[ApproverDriver]
 
     def certificates(self) -> CertificatesPage:
-        self.stage.turn_to(CERTIFICATES)
+        self.stage.select_page(CERTIFICATES)
         self.settle()
         return self.stage.controller.certificates
 
@@ -37,14 +37,14 @@ class CaOperator(CoordinatorDriver):
             drive.send(self, person)
             person.accept(words)
             drive.reply(person, self)
-        self.press(self.view.act)
+        self.press(self.view.main_button)
         words = self.view.phrase.words
         for person in self.people:
             drive.send(self, person)
             person.confirm(words)
             drive.reply(person, self)
-        self.press(self.view.act)
-        assert "Saved as " in self.page.outcome.notice.words.text()
+        self.press(self.view.main_button)
+        assert "Saved as " in self.page.outcome.notice.message_label.text()
         assert not self.page.unsaved()
 
     def openssl(self, arguments: str) -> str:

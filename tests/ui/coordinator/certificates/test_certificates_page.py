@@ -119,11 +119,11 @@ def issue_intermediate(operator: CaOperator, folder: Path) -> None:
     files = set(folder.rglob("*"))
     dialog.crl_url.setText("pki.example.com")
     operator.press(dialog.primary)
-    assert "CRL URL: pki.example.com is not a URL" in visible_text(dialog.trouble)
+    assert "CRL URL: pki.example.com is not a URL" in visible_text(dialog.message_bar)
     dialog.crl_url.setText("http://pki.example.com/root.crl")
     choose_key(dialog, "release-key")
     operator.press(dialog.primary)
-    assert "is not the key of root.pem" in visible_text(dialog.trouble)
+    assert "is not the key of root.pem" in visible_text(dialog.message_bar)
     assert set(folder.rglob("*")) == files
     choose_key(dialog, "seal-key")
     operator.submit(dialog)
@@ -189,7 +189,7 @@ def test_root_issues_and_revokes_an_intermediate_that_openssl_verifies(operator,
     operator.stage.settle()
     assert (form.sign.certificate.text(), form.review.isEnabled()) == ("root.pem", True)
 
-    stage.turn_to(TEAM)
+    stage.select_page(TEAM)
     team = stage.controller.team
     team.quorums.choose([row.subject for row in team.quorums.rows.rows].index("seal-key"))
     stage.choose(tmp_path / "root.pub")
@@ -218,7 +218,7 @@ def test_crl_whose_number_is_used_meanwhile_is_saved_with_an_error(operator, tmp
     (folder / "theirs.crl").write_bytes(theirs.public_bytes(Encoding.PEM))
     operator.approve_and_execute()
     problem = "crl-1.crl and theirs.crl are different CRLs with the same number, 1."
-    assert problem in visible_text(operator.page.trouble)
+    assert problem in visible_text(operator.page.message_bar)
     assert (folder / "crl-1.crl.receipt.json").exists()
 
 
@@ -474,7 +474,7 @@ def test_newest_crl_is_exported_as_der(qtbot, tmp_path):
     assert "under the name in your certificates" in visible_text(page.news)
     operator.press(page.refresh)  # the copy is not a second CRL with the same number
     assert "CRL 2 is current" in visible_text(page.crl)
-    assert page.trouble.isHidden()
+    assert page.message_bar.isHidden()
     stage.close()
 
 

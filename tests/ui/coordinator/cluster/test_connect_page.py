@@ -76,11 +76,11 @@ def test_missing_input_is_explained_next_to_button(coordinator_ui, page):
 def test_connect_page_opens_an_embedded_cluster_only_if_it_exists(coordinator_ui, page):
     page.way.show_connection(Embedded(coordinator_ui.folder / "typo.cluster"))
     coordinator_ui.press(page.connect_button)
-    assert "Embedded cluster not found" in visible_text(page.trouble)
+    assert "Embedded cluster not found" in visible_text(page.message_bar)
     assert coordinator_ui.connections == []
     coordinator_ui.lose_at(ListUsers)  # a cluster that exists but is unreachable
     connected(coordinator_ui, page)
-    assert page.trouble.isVisible()
+    assert page.message_bar.isVisible()
     assert page.way.isVisible()
     assert isinstance(coordinator_ui.context.state, SignedOut)
     coordinator_ui.harness.faults.clear()
@@ -149,7 +149,7 @@ def test_last_connection_is_prefilled(coordinator_ui, remembered):
     )
     page = coordinator_ui.show(ConnectPage(coordinator_ui.context))
     connection = page.way.connection()
-    assert not page.trouble.isVisible()
+    assert not page.message_bar.isVisible()
     if remembered == "carrier pigeon":  # cannot be parsed
         assert connection == Local()
         return
@@ -174,13 +174,13 @@ def test_password_field_is_cleared_after_each_login_attempt(coordinator_ui, page
     offered = texts(page.login.user)  # crypto users first
     assert offered[0] == "user1, crypto-user"
     assert offered[-2:] == ["officer2, admin", "Another user..."]
-    assert "2, users: 7" in page.words.text()
+    assert "2, users: 7" in page.message_label.text()
     assert not page.log_in.isEnabled()
     page.login.user.setCurrentIndex(1)
     log_in(coordinator_ui, page, "no")
     assert isinstance(coordinator_ui.context.state, Connected)
     assert (
-        visible_text(page.trouble)
+        visible_text(page.message_bar)
         == "Wrong user or password; five wrong passwords lock the account."
     )
     assert page.login.password.text() == ""
@@ -251,11 +251,11 @@ def test_cluster_without_users_shows_activation_advice(coordinator_ui, page):
     coordinator_ui.harness.faults[ListUsers] = alter_response(lambda _users: ())
     connected(coordinator_ui, page)
     assert "not activated" in page.headline.text()
-    assert "cluster console --state" in page.words.text().replace("\u200b", "")
+    assert "cluster console --state" in page.message_label.text().replace("\u200b", "")
     coordinator_ui.do(lambda flow: flow.session.close())
     page.connect_to(Local())
     coordinator_ui.settle()
-    assert "Continue the set-up" in page.words.text().replace("\u200b", "")
+    assert "Continue the set-up" in page.message_label.text().replace("\u200b", "")
 
 
 def test_mfa_is_selected_if_login_requires_it(coordinator_ui, page):
@@ -265,7 +265,7 @@ def test_mfa_is_selected_if_login_requires_it(coordinator_ui, page):
     connected(coordinator_ui, page)
     log_in(coordinator_ui, page, "word of user1")
     assert page.login.second_factor.isChecked()
-    assert page.trouble.isVisible()
+    assert page.message_bar.isVisible()
 
 
 def test_mfa_login_shows_words_and_sends_only_the_signed_challenge(coordinator_ui, page):
@@ -274,9 +274,9 @@ def test_mfa_login_shows_words_and_sends_only_the_signed_challenge(coordinator_u
         replace(token.entries[0], digest=bytes([n]) * 32, signature=None) for n in (1, 2)
     ]
     challenge = replace(token, entries=tuple(entries))
-    troubles = coordinator_ui.harness.faults
-    troubles[LogInWithMfa] = lambda _hsm, _request: Challenge(dump(challenge))
-    troubles[AnswerLogIn] = lambda _hsm, _request: UserRef("user1", "crypto-user")
+    faults = coordinator_ui.harness.faults
+    faults[LogInWithMfa] = lambda _hsm, _request: Challenge(dump(challenge))
+    faults[AnswerLogIn] = lambda _hsm, _request: UserRef("user1", "crypto-user")
     connected(coordinator_ui, page)
     page.login.choose("user1")
     page.login.second_factor.setChecked(True)
@@ -290,13 +290,13 @@ def test_mfa_login_shows_words_and_sends_only_the_signed_challenge(coordinator_u
     }.items():
         page.answer(coordinator_ui.write_file(data, name))
         coordinator_ui.settle()
-        assert page.trouble.isVisible()
+        assert page.message_bar.isVisible()
         assert isinstance(coordinator_ui.context.state, Challenged)
     page.answer(coordinator_ui.write_file(signed(dump(challenge), "user1"), "signed.json"))
     coordinator_ui.settle()
     assert coordinator_ui.state.user.username == "user1"
     assert not page.phrase.isVisible()
-    assert not page.trouble.isVisible()
+    assert not page.message_bar.isVisible()
 
 
 def test_mfa_challenge_remains_until_cancelled_or_answered(coordinator_ui, page):
@@ -311,10 +311,10 @@ def test_mfa_challenge_remains_until_cancelled_or_answered(coordinator_ui, page)
     assert not page.phrase.isVisible()
     coordinator_ui.choose(coordinator_ui.write_file(b"taken", "taken.json"))
     coordinator_ui.press(page.save)
-    assert page.trouble.isVisible()
+    assert page.message_bar.isVisible()
     page.answer(coordinator_ui.folder / "none.json")
     coordinator_ui.settle()
-    assert page.trouble.isVisible()
+    assert page.message_bar.isVisible()
     for button in (page.save, page.open):
         coordinator_ui.choose()
         button.click()
@@ -328,7 +328,7 @@ def test_mfa_challenge_remains_until_cancelled_or_answered(coordinator_ui, page)
     log_in(coordinator_ui, page, "word of user1")
     path = coordinator_ui.drive / "login.json"
     coordinator_ui.choose(path)
-    with coordinator_ui.bot.waitSignal(page.said):
+    with coordinator_ui.bot.waitSignal(page.status_changed):
         page.save.click()
     assert path.read_bytes() == b"a challenge"
     who = UserRef("user1", "crypto-user")

@@ -74,22 +74,22 @@ def test_empty_page_explains_how_to_get_audit_log(coordinator_ui, page):
     assert not page.table.isVisible()
     assert page.open.property("role") == "primary"
     open_log(coordinator_ui, page, "nothing\n")
-    assert "The file is not an HSM audit log" in visible_text(page.trouble)
+    assert "The file is not an HSM audit log" in visible_text(page.message_bar)
     assert page.empty.isVisible()
     assert page.open.isEnabled()
 
 
 def test_matching_audit_log_and_journal_events_share_a_row(filled):
-    stands = column(filled.rows, 0)
-    assert "in both" in stands
-    assert "only in the audit log" in stands
-    assert "logging not expected" not in stands
-    matched = stands.index("in both")
+    status = column(filled.rows, 0)
+    assert "in both" in status
+    assert "only in the audit log" in status
+    assert "logging not expected" not in status
+    matched = status.index("in both")
     assert column(filled.rows, 2)[matched] == "CN_LOGIN user1"
     assert column(filled.rows, 4)[matched].startswith("logged in: ")
     alone = column(filled.rows, 2).index("CN_DELETE_USER user9")
     assert column(filled.rows, 4)[alone] == ""
-    assert stands[alone] == "only in the audit log"
+    assert status[alone] == "only in the audit log"
     assert filled.table.isColumnHidden(3)  # a single log needs no name column
     first = visible_text(filled.notes).splitlines()[0]
     assert first.startswith("CloudHSM does not log signing operations, so a missing entry")
@@ -98,7 +98,7 @@ def test_matching_audit_log_and_journal_events_share_a_row(filled):
 
 
 def test_clean_log_gives_its_result_first_and_clock_figures_on_request(coordinator_ui, page):
-    with coordinator_ui.bot.waitSignal(page.said) as announced:
+    with coordinator_ui.bot.waitSignal(page.status_changed) as announced:
         open_log(coordinator_ui, page, event(coordinator_ui, 0, LOGIN, "user1"))
     result, limit = visible_text(page.notes).splitlines()
     assert announced.args == [result]
@@ -130,7 +130,7 @@ def test_one_log_file_per_hsm_can_be_opened(coordinator_ui, page):
         event(coordinator_ui, 0, LOGIN, "user2").encode(), "two.log"
     )
     coordinator_ui.choose(first, two)
-    with coordinator_ui.bot.waitSignal(page.said):
+    with coordinator_ui.bot.waitSignal(page.status_changed):
         page.open.click()
     settle(coordinator_ui, page)
     assert {"one.log", "two.log"} <= set(column(page.rows, 3))
@@ -207,7 +207,7 @@ def test_reading_shows_progress_and_can_be_stopped(coordinator_ui, page):
     coordinator_ui.bot.waitUntil(lambda: visible_text(page._progress) == "77 events read")
     page.read_files([coordinator_ui.drive / "another.log"])  # only one read at a time
     page.stop.click()
-    with coordinator_ui.bot.waitSignal(page.said) as blocker:
+    with coordinator_ui.bot.waitSignal(page.status_changed) as blocker:
         gate.set()
     assert blocker.args == ["Reading was stopped, so no rows are shown"]
     assert page.empty.isVisible()
@@ -236,16 +236,16 @@ def test_filter_shows_rows_that_contain_every_word_of_the_latest_search(coordina
 
 def test_filter_recovers_once_journal_is_readable(coordinator_ui, filled):
     path = coordinator_ui.places.journal_file
-    kept = path.rename(coordinator_ui.folder / "kept")
+    moved = path.rename(coordinator_ui.folder / "kept")
     path.mkdir()
     filled.filter.setText("user9")
     settle(coordinator_ui, filled)
-    assert "The journal cannot be read" in visible_text(filled.trouble)
+    assert "The journal cannot be read" in visible_text(filled.message_bar)
     path.rmdir()
-    kept.rename(path)
+    moved.rename(path)
     filled.filter.setText("user9 cn_delete")
     settle(coordinator_ui, filled)
-    assert not filled.trouble.isVisible()
+    assert not filled.message_bar.isVisible()
     assert column(filled.rows, 2) == ["CN_DELETE_USER user9"]
 
 

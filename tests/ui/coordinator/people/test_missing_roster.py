@@ -55,7 +55,7 @@ def confirm(stage, dialog):
 
 
 def keys_of(stage):
-    return {user.username: user.key for user in stage.context.keeper.load().members}
+    return {user.username: user.key for user in stage.context.roster_file.load().members}
 
 
 def answers(stage):
@@ -102,7 +102,7 @@ def test_question_is_skipped_if_the_journal_records_a_roster_that_is_now_lost(st
     dialog = answer_no(stage)
     add(stage, dialog, ("user2.pub", public_pem("user2")))
     confirm(stage, dialog)
-    stage.context.keeper.path.unlink()
+    stage.context.roster_file.path.unlink()
     assert login_asks_for_roster(stage)
     assert stage.dialogs(NoRosterDialog)
     assert not stage.dialogs(FirstLoginDialog)
@@ -143,9 +143,11 @@ def test_private_key_is_refused_and_a_shared_key_is_a_stop(stage):
 
 def test_dropped_key_replaces_another_only_after_the_name_is_typed(logged_in_ui):
     logged_in_ui.do(
-        partial(RosterChanges(logged_in_ui.keeper).set_policy, Policy(requires_sheet=True))
+        partial(
+            RosterChanges(logged_in_ui.roster_store).set_policy, Policy(requires_sheet=True)
+        )
     )
-    logged_in_ui.turn_to(TEAM)
+    logged_in_ui.select_page(TEAM)
     assert drop_on(
         logged_in_ui.controller.team,
         logged_in_ui.write_file(public_pem("user3"), "user3.pub"),
@@ -167,17 +169,19 @@ def test_keys_are_refused_if_the_roster_changed_during_the_review(logged_in_ui):
     logged_in_ui.context.keys_dropped.emit([("user2.pub", public_pem("new"))])
     logged_in_ui.settle()
     dialog = logged_in_ui.dialog(PublicKeysDialog)
-    logged_in_ui.keeper.save(logged_in_ui.keeper.load().with_key("crypto-user/user3", None))
+    logged_in_ui.roster_store.save(
+        logged_in_ui.roster_store.load().with_key("crypto-user/user3", None)
+    )
     dialog.replaced[0].typed.setText("user2")
     logged_in_ui.press(dialog.primary)
-    assert "changed in the meantime" in visible_text(dialog.trouble)
+    assert "changed in the meantime" in visible_text(dialog.message_bar)
     assert keys_of(logged_in_ui)["user2"] == key_of("user2").public
 
 
 def test_people_tab_reopens_the_key_dialog_and_imports_a_dropped_roster(stage):
     stage.press(answer_no(stage).cancel)
     user = WindowUser(stage, Effort(), by_keyboard=False)
-    stage.turn_to(TEAM)
+    stage.select_page(TEAM)
     stage.settle()
     user.click("Add public keys")
     assert "-in PRIVATE_KEY " in stage.dialog(PublicKeysDialog).command.text()

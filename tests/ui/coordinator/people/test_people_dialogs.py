@@ -18,7 +18,7 @@ from tests.ui.findings import visible_text
 @pytest.fixture
 def stage(recognising_ui):
     recognising_ui.open_window().log_in()
-    recognising_ui.turn_to(TEAM)
+    recognising_ui.select_page(TEAM)
     return recognising_ui
 
 

@@ -34,10 +34,10 @@ def add_person(stage: ExecutorStage) -> TeamPage:
     """Connect through the executor, add the admins' keys to the roster and click Add person."""
     stage.log_in()
     admins = tuple(RosterUser(name, "admin", name, key_of(name).public) for name in ADMINS)
-    members = (*admins, *stage.context.keeper.load().members)
-    stage.context.keeper.save(Roster(members), {admin.user_id for admin in admins})
+    members = (*admins, *stage.context.roster_file.load().members)
+    stage.context.roster_file.save(Roster(members), {admin.user_id for admin in admins})
     stage.do(lambda flow: flow.reload_roster())
-    stage.controller.turn_to(TEAM)
+    stage.controller.select_page(TEAM)
     stage.settle()
     assert stage.context.uses_executor
     stage.press(stage.controller.team.add)
@@ -68,7 +68,7 @@ def test_change_is_refused_if_the_cluster_was_only_reached_through_an_executor(s
 
     page = add_person(stage)
 
-    assert "Cannot change people through an executor" in visible_text(page.trouble)
+    assert "Cannot change people through an executor" in visible_text(page.message_bar)
     assert not stage.dialogs(PeopleChangeDialog)
 
 

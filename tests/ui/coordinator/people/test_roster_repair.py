@@ -45,8 +45,8 @@ def with_policy(stage, policy, *more):
 
 
 def page_with(stage, roster):
-    stage.context.keeper.load()
-    stage.context.keeper.save(roster, [it.user_id for it in roster.members])
+    stage.context.roster_file.load()
+    stage.context.roster_file.save(roster, [it.user_id for it in roster.members])
     stage.do(lambda flow: flow.reload_roster())
     return stage.show(TeamPage(stage.context))
 
@@ -66,7 +66,7 @@ def test_importing_a_forked_roster_offers_to_join_the_policies(stage):
     stage.press(page.load)
     assert "LOOSEN" in visible_text(stage.dialog(RosterRepairDialog))
     assert saved_change(stage).after == present_terms(theirs)
-    assert stage.context.keeper.load().policy == Policy(needed=3)
+    assert stage.context.roster_file.load().policy == Policy(needed=3)
 
 
 @pytest.mark.long
@@ -93,7 +93,7 @@ def test_change_of_people_must_also_remove_a_deleted_user(stage):
 @pytest.mark.long
 def test_login_asks_for_a_roster_whose_policy_the_journal_records(stage):
     page_with(stage, with_policy(stage, Policy(needed=2)))
-    stage.context.keeper.path.unlink()
+    stage.context.roster_file.path.unlink()
     stage.restart().open_window().log_in()
     assert stage.dialogs(NoRosterDialog)
 
@@ -138,6 +138,6 @@ def test_repair_dialog_drops_its_preview_if_closed_early(stage):
     def draft(*_arguments):
         raise error
 
-    dialog = RosterRepairDialog(stage.context, error, draft, page.said.emit, page)
+    dialog = RosterRepairDialog(stage.context, error, draft, page.status_changed.emit, page)
     dialog.open()
     assert close_early(stage, dialog) == []

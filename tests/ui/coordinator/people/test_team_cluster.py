@@ -162,7 +162,7 @@ def test_refresh_shows_changes_or_lost_session(coordinator_ui, page):
     assert coordinator_ui.harness.asked_for(ListUsers) == 3
     coordinator_ui.lose_at(ListUsers)
     coordinator_ui.press(page.refresh)
-    assert page.trouble.isVisible()
+    assert page.message_bar.isVisible()
     assert not page.connect_button.isVisible()  # The window's notice has the only button.
 
 
@@ -210,7 +210,7 @@ def test_deleting_tokens_requires_typed_confirmation(coordinator_ui, page):
         dialog.whose.setCurrentIndex(list(TokenScope).index(scope))
         assert not dialog.primary.isEnabled()
         dialog.typed.setText("delete")
-        with coordinator_ui.bot.waitSignal(coordinator_ui.context.said):
+        with coordinator_ui.bot.waitSignal(coordinator_ui.context.status_changed):
             dialog.primary.click()
         asked = [
             request

@@ -18,7 +18,7 @@ from approver_gui.ui.coordinator.people.people_dialogs import (
     PolicyDialog,
     RemoveKeyDialog,
     ReviewDialog,
-    policy_words,
+    policy_text,
 )
 from approver_gui.ui.coordinator.people.team_page import TeamPage
 from approver_gui.ui.coordinator.people.team_panels import PersonPanel
@@ -49,7 +49,7 @@ def forget(coordinator_ui: CoordinatorStage, *names: str) -> None:
     keep(coordinator_ui, replace(a_roster(), members=members))
 
 
-def kept(coordinator_ui: CoordinatorStage) -> Roster:
+def stored_roster(coordinator_ui: CoordinatorStage) -> Roster:
     return parse(coordinator_ui.places.roster_file.read_bytes())
 
 
@@ -108,9 +108,11 @@ def test_user_without_key_is_advised_whether_to_add_or_register(
         Roster().with_users([("ann", "admin", is_registered)]).members[0], PeopleOverview(), ""
     )
     assert advice in visible_text(panel)
-    assert [act.text() for act in panel.acts if act.property("role") == "primary"] == [
-        next_step
-    ]
+    assert [
+        push_button.text()
+        for push_button in panel.buttons
+        if push_button.property("role") == "primary"
+    ] == [next_step]
 
 
 def test_details_show_when_a_key_was_registered_or_tested(coordinator_ui):
@@ -167,7 +169,7 @@ def test_roster_warnings_are_shown_and_limited_in_number(coordinator_ui, page):
 def test_unreadable_roster_is_reported(coordinator_ui):
     coordinator_ui.places.roster_file.write_bytes(b"broken")
     page = coordinator_ui.show(TeamPage(coordinator_ui.context))
-    assert "Cannot use this roster" in visible_text(page.trouble)
+    assert "Cannot use this roster" in visible_text(page.message_bar)
     assert not page.export.isEnabled()
     assert "No additional policy" not in visible_text(page)
     coordinator_ui.connect()
@@ -195,12 +197,12 @@ def test_new_key_is_trusted_after_comparison_and_counts_immediately(coordinator_
     assert all(word in visible_text(asked) for word in words[:8])
     assert not asked.primary.isEnabled()
     asked.keys[USER3].ticked.setChecked(True)
-    with coordinator_ui.bot.waitSignal(page.said):
+    with coordinator_ui.bot.waitSignal(page.status_changed):
         asked.primary.click()
     coordinator_ui.settle()
-    assert kept(coordinator_ui).members[-1].key == key_of("user3").public
+    assert stored_roster(coordinator_ui).members[-1].key == key_of("user3").public
     assert rows(page.rows)[-1][0] == "can approve"
-    assert "roster_changed" in coordinator_ui.acts()
+    assert "roster_changed" in coordinator_ui.event_names()
     assert coordinator_ui.state.ceremony(ceremony.id).tally.missing == 0
 
 
@@ -216,7 +218,7 @@ def test_replacing_key_shows_both_keys_and_requires_typed_name(coordinator_ui, p
     assert not asked.primary.isEnabled()
     panel.typed.setText("user3")
     coordinator_ui.press(asked.primary)
-    assert kept(coordinator_ui).members[-1].key == key_of("user9").public
+    assert stored_roster(coordinator_ui).members[-1].key == key_of("user9").public
     assert not coordinator_ui.dialogs(ReviewDialog)
 
 
@@ -225,9 +227,9 @@ def test_dialog_stays_open_if_roster_changes_during_review(coordinator_ui, page)
     keep(coordinator_ui, a_roster().proved([USER3], coordinator_ui.clock()))
     asked.keys[USER3].typed.setText("user3")
     coordinator_ui.press(asked.primary)
-    assert "The roster has changed in the meantime" in visible_text(asked.trouble)
+    assert "The roster has changed in the meantime" in visible_text(asked.message_bar)
     asked.reject()
-    assert kept(coordinator_ui).members[-1].key == key_of("user3").public
+    assert stored_roster(coordinator_ui).members[-1].key == key_of("user3").public
 
 
 def test_invalid_key_file_is_reported_without_review_dialog(coordinator_ui, page):
@@ -238,7 +240,7 @@ def test_invalid_key_file_is_reported_without_review_dialog(coordinator_ui, page
     choose(page, USER3)
     coordinator_ui.choose(coordinator_ui.write_file(b"no key", "a.pem"))
     coordinator_ui.press(page.panel.add)
-    assert page.trouble.isVisible()
+    assert page.message_bar.isVisible()
     assert not coordinator_ui.dialogs(ReviewDialog)
 
 
@@ -253,14 +255,14 @@ def test_page_can_name_a_person_and_remove_their_key(coordinator_ui, page):
         assert not asked.primary.isEnabled()
         asked.typed.setText(typed)
         coordinator_ui.press(asked.primary)
-    assert kept(coordinator_ui).members[-1].key is None
+    assert stored_roster(coordinator_ui).members[-1].key is None
     assert rows(page.rows)[-1][:4:3] == ["key not in roster", "Ann"]
     assert page.panel.add.property("role") == "primary"
     assert not page.panel.remove.isVisible()
 
 
 def test_naming_a_person_under_a_policy_leads_to_a_policy_change(coordinator_ui, page):
-    coordinator_ui.context.keeper.cluster = PAYMENTS
+    coordinator_ui.context.roster_file.cluster = PAYMENTS
     page.policy_panel.change.click()
     asked = coordinator_ui.dialog(PolicyDialog)
     asked.votes.setChecked(True)
@@ -281,7 +283,7 @@ def test_policy_dialog_saves_additional_requirements(coordinator_ui, page):
     policy = Policy(12, frozenset({"admin"}), frozenset({"Person user3"}), False, True)
     filled = PolicyDialog(policy, a_roster(), page)
     assert (filled.entered_values(), filled.is_complete()) == (policy, False)
-    assert "A user in each of these roles must approve: admin." in policy_words(policy)
+    assert "A user in each of these roles must approve: admin." in policy_text(policy)
     assert "No additional policy" in visible_text(page.policy_panel)
     page.policy_panel.change.click()
     asked = coordinator_ui.dialog(PolicyDialog)
@@ -292,7 +294,7 @@ def test_policy_dialog_saves_additional_requirements(coordinator_ui, page):
     asked.persons["Person user3"].setChecked(True)
     coordinator_ui.press(asked.primary)
     wanted = Policy(3, frozenset(), frozenset({"Person user3"}), True, True)
-    assert kept(coordinator_ui).policy == wanted
+    assert stored_roster(coordinator_ui).policy == wanted
     assert visible_text(page.policy_panel).splitlines()[1] == (
         "At least 3 approvals are required. The requester cannot approve. A person with several"
         " HSM user accounts counts as one approver. Each of these people must approve:"
@@ -313,10 +315,10 @@ def test_roster_is_imported_after_each_key_is_compared(coordinator_ui, page):
     assert not asked.primary.isEnabled()
     second.ticked.setChecked(True)
     coordinator_ui.press(asked.primary)
-    assert kept(coordinator_ui) == a_roster()
-    assert "roster_imported" in coordinator_ui.acts()
+    assert stored_roster(coordinator_ui) == a_roster()
+    assert "roster_imported" in coordinator_ui.event_names()
     coordinator_ui.choose(coordinator_ui.write_file(dump(a_roster()), "same.json"))
-    with coordinator_ui.bot.waitSignal(page.said) as blocker:
+    with coordinator_ui.bot.waitSignal(page.status_changed) as blocker:
         page.load.click()
     assert blocker.args == ["The file contains no changes to the roster"]
 
@@ -336,13 +338,13 @@ def test_roster_change_needs_no_key_comparison_if_no_key_changes(page):
 def test_roster_export_never_overwrites_a_file(coordinator_ui, page):
     target = coordinator_ui.drive / "roster.json"
     coordinator_ui.choose(target)
-    with coordinator_ui.bot.waitSignal(page.said) as blocker:
+    with coordinator_ui.bot.waitSignal(page.status_changed) as blocker:
         page.export.click()
     assert blocker.args == [f"Saved to {target}"]
     assert target.read_bytes() == dump(a_roster())
     coordinator_ui.choose(target)
     coordinator_ui.press(page.export)
-    assert "will not be overwritten" in visible_text(page.trouble)
+    assert "will not be overwritten" in visible_text(page.message_bar)
 
 
 def test_removing_a_key_warns_if_the_policy_requires_its_person(coordinator_ui, page):

@@ -23,7 +23,7 @@ class PeopleStage(SetupStage):
         controller = self.open_window(size=size, tab=0)
         controller.connecting.connect_to(self.harness.target.connection)
         self.settle()
-        controller.turn_to(TEAM)
+        controller.select_page(TEAM)
         self._page = controller.team
         self.settle()
         return self._page

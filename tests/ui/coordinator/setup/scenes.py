@@ -166,7 +166,10 @@ def every_change_of_people(stage: PeopleStage, size: tuple[int, int]) -> Iterato
 
 def with_three_cas(stage: SetupStage, size: tuple[int, int] = (1024, 700)) -> AuthoritiesDialog:
     """Open the CA dialog with a root, a subordinate and an uncertified CA."""
-    ca_manager, alone = authority_manager(stage.context.office), Protection.PASSPHRASE_ONLY
+    ca_manager, alone = (
+        authority_manager(stage.context.setup_dependencies),
+        Protection.PASSPHRASE_ONLY,
+    )
     subject = Subject("An issuing CA with a long name in it", organisation="Example")
     ca_manager.make("root", secret(), alone, Subject("Root"), bits=2048)
     for name in ("issuing", "waiting"):

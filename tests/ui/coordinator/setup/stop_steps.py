@@ -31,7 +31,7 @@ def type_and_enter(stage: SetupStage, text: str) -> None:
 
 def import_ca(stage: SetupStage):
     manager, paths = (
-        authority_manager(stage.context.office),
+        authority_manager(stage.context.setup_dependencies),
         (stage.folder / "k", stage.folder / "c"),
     )
     for path, data in zip(paths, authority_pair(), strict=True):

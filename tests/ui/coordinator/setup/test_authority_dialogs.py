@@ -78,7 +78,7 @@ def test_ca_that_lost_its_accents_opens_and_gets_a_new_passphrase(stage, below):
     change.old.setText(accented)
     type_twice(change.passphrase, accented)
     stage.confirm(change)
-    assert "Passphrase of key root changed" in visible_text(listed.said)
+    assert "Passphrase of key root changed" in visible_text(listed.status_panel)
     assert listed.manager.begin_backup("root", secret(accented), stage.drive / "second.json")
     listed.close()
 
@@ -96,7 +96,7 @@ def test_subordinate_ca_is_certified_by_offline_root(offline, stage, below):
     certify(elsewhere, root, request, "aardvark " * 12)
     dialog = elsewhere.dialog(SignCaRequestDialog)
     assert "first difference is at word 1" in visible_text(
-        dialog.trouble
+        dialog.message_bar
     )  # a wrong key fingerprint
     dialog.key.setText(key)
     for typed in ("another one", PASSPHRASE):
@@ -107,7 +107,7 @@ def test_subordinate_ca_is_certified_by_offline_root(offline, stage, below):
         elsewhere.confirm(dialog)
     complete(stage, below)
 
-    assert "issuing can now sign cluster certificates" in visible_text(below.said)
+    assert "issuing can now sign cluster certificates" in visible_text(below.status_panel)
     (line,) = below.list.model.rows
     assert line.ca_info.above[0].subject == "CN=Example root CA"
     assert below.export.isVisible()
@@ -120,7 +120,7 @@ def test_subordinate_ca_is_certified_by_offline_root(offline, stage, below):
         root.export.click()
         elsewhere.settle()
         assert b"BEGIN CERTIFICATE" in saved.read_bytes()
-        assert root.trouble.isVisible() is is_there
+        assert root.message_bar.isVisible() is is_there
 
 
 def test_ca_dialog_handles_an_empty_list_a_duplicate_name_and_a_wrong_file(stage, below):
@@ -140,7 +140,7 @@ def test_ca_dialog_handles_an_empty_list_a_duplicate_name_and_a_wrong_file(stage
     dialog = stage.dialog(ImportCaCertificateDialog)
     dialog.certificate.take(stage.drive / "issuing.csr")
     stage.confirm(dialog)
-    assert "contains a CSR" in visible_text(dialog.trouble)
+    assert "contains a CSR" in visible_text(dialog.message_bar)
     dialog.close()
 
 
@@ -151,11 +151,11 @@ def test_ca_is_created_after_an_invalid_country_is_corrected(stage, below):
     fill_in(dialog, "issuer", "Example issuing authority")
     dialog.country.setText("d1")
     stage.confirm(dialog)
-    assert "country" in visible_text(dialog.trouble)
+    assert "country" in visible_text(dialog.message_bar)
     dialog.country.setText("de")
     stage.confirm(dialog)
     assert below.chosen.ca_info.subject == "C=DE, CN=Example issuing authority"
-    assert "Back it up" in visible_text(below.said)
+    assert "Back it up" in visible_text(below.status_panel)
 
 
 def open_import(stage, listed) -> ImportDialog:
@@ -228,7 +228,7 @@ def test_discarded_backup_leaves_no_file_and_does_not_count(stage, filled, tmp_p
     assert (dialog.isVisible(), dialog.primary.isEnabled()) == (True, False)
     dialog.cancel.click()
     stage.settle()
-    filled.look()
+    filled.refresh()
     stage.settle()
     assert list(drive.iterdir()) == []
     assert backup_cells(filled) == {"issuing": "no backup", "root": "no backup", "waiting": ""}
@@ -252,11 +252,11 @@ def test_subordinate_ca_signs_on_another_computer_after_restoring(stage, filled,
     code = dialog.code.text().replace("\n", "")
     dialog.written.setText(code)
     stage.confirm(dialog)
-    assert "issuing.ca-backup.json.crt" in visible_text(filled.said)
+    assert "issuing.ca-backup.json.crt" in visible_text(filled.status_panel)
     assert [row.name for row in filled.list.model.rows if row.backup] == ["issuing"]
 
     open_backup(elsewhere, listed, stage.drive / "issuing.ca-backup.json.crt")
-    assert "This is not a backup" in visible_text(listed.trouble)
+    assert "This is not a backup" in visible_text(listed.message_bar)
     open_backup(elsewhere, listed, path)
     restore = elsewhere.dialog(RestoreAuthorityDialog)
     restore.protection.alone.setChecked(True)
@@ -289,8 +289,10 @@ def test_restore_dialog_reports_a_known_ca_and_a_missing_certificate(stage, fill
 
 
 def test_ca_with_a_damaged_certificate_is_reported(stage, filled):
-    (stage.context.office.places.authorities_folder / "root.crt").write_text("damaged")
-    filled.look()
+    (stage.context.setup_dependencies.places.authorities_folder / "root.crt").write_text(
+        "damaged"
+    )
+    filled.refresh()
     stage.settle()
     assert "Cannot use root.crt" in visible_text(filled.unusable)
 

@@ -164,7 +164,7 @@ def test_unfinished_change_blocks_others_until_it_is_abandoned(stage):
     stage.click(page.progress.link)
     assert NEWCOMER in visible_text(page.unfinished)
     assert not page.add.isEnabled()
-    stage.click(page.go_on)
+    stage.click(page.continue_button)
     stage.click(page.progress.pause)
 
     discard = QMessageBox.StandardButton.Discard

@@ -67,14 +67,15 @@ def test_new_ca_is_created_and_backed_up_with_one_passphrase(stage):
         "-", ""
     )
     type_and_enter(stage, code[-5:])
-    assert "authority_backed_up" not in stage.acts()
+    assert "authority_backed_up" not in stage.event_names()
     stage.view.recovery.written.clear()
     type_and_enter(stage, code)
-    assert "authority_backed_up" in stage.acts()
+    assert "authority_backed_up" in stage.event_names()
     assert len(list(stage.drive.iterdir())) == 2
     assert stage.stop.use is stops.PasswordUse.ACTIVATION
     assert (
-        authority_manager(stage.context.office).ca_info("ours").protection is Protection.KEYRING
+        authority_manager(stage.context.setup_dependencies).ca_info("ours").protection
+        is Protection.KEYRING
     )
 
 
@@ -192,7 +193,7 @@ def test_signed_certificate_with_another_name_is_imported_in_a_dialog(stage, els
     dialog.signed.take(stage.stop.saved)
     dialog.issuer.take(stage.drive / "customerCA.crt")
     stage.confirm(dialog)
-    assert dialog.trouble.isVisible()
+    assert dialog.message_bar.isVisible()
     dialog.signed.take(stage.drive / "answer.pem")
     stage.confirm(dialog)
     assert stage.facts.is_initialised
@@ -293,7 +294,7 @@ def test_unknown_root_is_trusted_only_with_its_fingerprint(unknown_root):
     stage.view.typed.setText(whole[:8])
     assert "2 of 16" in stage.view.agreement.text()
     stage.press()
-    assert "does not match" in visible_text(stage.page.progress.trouble)
+    assert "does not match" in visible_text(stage.page.progress.message_bar)
     assert stage.facts.noted.confirmed_roots == ()
     trust_roots(stage)
     assert len(stage.facts.noted.confirmed_roots) == 2
@@ -402,13 +403,13 @@ def test_manual_setup_shows_commands_and_accepts_files(stage):
     (stage.folder / "holiday.jpg").write_bytes(b"not a certificate")
     stage.view.drop.dropped.emit([stage.folder / "holiday.jpg"])
     stage.settle()
-    assert stage.page.progress.trouble.isVisible()
+    assert stage.page.progress.message_bar.isVisible()
     for _ in certificates:
         click_button(stage, "Paste text...")
         dialog = stage.dialog(PasteDialog)
         dialog.text.setPlainText("nonsense")
         stage.confirm(dialog)
-        assert dialog.trouble.isVisible()
+        assert dialog.message_bar.isVisible()
         dialog.text.setPlainText(certificates[dialog.entered_values()[0]].decode())
         stage.confirm(dialog)
     assert not stage.view.commands.isVisible()

@@ -46,14 +46,14 @@ def test_price_dialog_validates_and_saves_price_and_date(stage):
 
 def test_accepted_price_survives_saving_and_loading_settings(stage, tmp_path):
     prices = {"-0": "0", "-0,00": "0", "1e2": "100", "1000": "1000", " .5 ": "0.5"}
-    for typed, kept in prices.items():
+    for typed, stored in prices.items():
         dialog = PriceDialog(stage.context, None)
         dialog.open()
         dialog.price.setText(typed)
         confirm(stage, dialog)
         save(tmp_path / "kept.json", stage.context.settings)
         loaded = load(tmp_path / "kept.json").settings
-        assert loaded.hsm_hour_price == kept
+        assert loaded.hsm_hour_price == stored
         assert loaded == stage.context.settings
 
 
@@ -68,7 +68,7 @@ def test_deleting_cluster_requires_typing_its_id(stage):
     dialog.typed.setText(stage.harness.cluster_id)
     confirm(stage, dialog)
     assert not stage.harness.state_file.exists()
-    assert stage.harness.acts()[-1] == "cluster_deleted"
+    assert stage.harness.event_names()[-1] == "cluster_deleted"
 
 
 # --- Signing a CSR on the CA's computer ---
@@ -92,7 +92,7 @@ def ca_computer(qtbot, tmp_path) -> Iterator[SetupStage]:
     key, certificate = stage.folder / "ca.key", stage.folder / "ca.crt"
     for path, data in zip((key, certificate), authority_pair(), strict=True):
         path.write_bytes(data)
-    authority_manager(stage.context.office).import_pair(
+    authority_manager(stage.context.setup_dependencies).import_pair(
         "ours", key, None, certificate, passphrase=secret(), protection=Protection.KEYRING
     )
     yield stage
@@ -113,7 +113,7 @@ def open_csr(stage: SetupStage, path=None) -> SignCsrDialog:
 
 def save_csr(cluster: SetupHarness, folder, *, with_certificates: bool = True):
     path = folder / f"{cluster.cluster_id}_ClusterCsr.csr"
-    cluster.refreshed_flow().save_request(path, with_papers=with_certificates)
+    cluster.refreshed_flow().save_request(path, with_certificates=with_certificates)
     return path
 
 
@@ -132,7 +132,7 @@ def test_unproven_csr_is_signed_only_after_its_key_fingerprint_is_typed(
     dialog.key.setText(bytes(byte ^ 1 for byte in fingerprint).hex())
     ca_computer.choose(signed)
     confirm(ca_computer, dialog)
-    assert "different key" in visible_text(dialog.trouble)
+    assert "different key" in visible_text(dialog.message_bar)
     assert not signed.exists()
     dialog.key.setText(fingerprint.hex())
     ca_computer.choose(signed)
@@ -148,7 +148,7 @@ def test_csr_is_refused_if_the_certificates_contradict_it(cluster, ca_computer):
     hsm = path.with_name(f"{cluster.cluster_id}_HsmCertificate.crt")
     hsm.write_bytes(certificates[CertificateRole.AWS_HARDWARE])
     dialog = open_csr(ca_computer, path)
-    assert "The CSR was not signed" in visible_text(dialog.trouble)
+    assert "The CSR was not signed" in visible_text(dialog.message_bar)
     assert not dialog.key.isVisible()
     assert not dialog.primary.isEnabled()
     dialog.leave()
@@ -164,9 +164,9 @@ def test_csr_is_not_signed_if_another_issuing_certificate_is_in_the_folder(
     dialog.key.setText(cluster.flow().read_facts().request.key_fingerprint.hex())
     ca_computer.choose(drive / "signed.crt")
     confirm(ca_computer, dialog)
-    assert "customerCA.crt" in visible_text(dialog.trouble)
+    assert "customerCA.crt" in visible_text(dialog.message_bar)
     assert (drive / "customerCA.crt").read_bytes() == b"another CA"
-    assert "csr_signed" not in ca_computer.harness.acts()
+    assert "csr_signed" not in ca_computer.harness.event_names()
     dialog.leave()
 
 

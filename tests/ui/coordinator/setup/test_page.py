@@ -54,17 +54,17 @@ def test_empty_home_shows_plan_page(stage):
 @pytest.mark.parametrize("jobs", range(4))
 def test_plan_page_appears_if_the_tab_is_left_while_it_loads(stage, jobs):
     controller = stage.open_window(tab=CEREMONY)
-    controller.turn_to(SETUP)
-    after_jobs(stage.context.worker, jobs, lambda: controller.turn_to(CEREMONY))
+    controller.select_page(SETUP)
+    after_jobs(stage.context.worker, jobs, lambda: controller.select_page(CEREMONY))
     stage.settle()
     assert not stage.page.plan.isVisible()
-    controller.turn_to(SETUP)
+    controller.select_page(SETUP)
     assert stage.page.plan.isVisible()
 
 
-def test_setup_is_disabled_without_setup_ports(qtbot, tmp_path):
+def test_setup_is_disabled_without_setup_dependencies(qtbot, tmp_path):
     stage = CoordinatorStage(qtbot, tmp_path)
-    stage.open_window().turn_to(SETUP)
+    stage.open_window().select_page(SETUP)
     assert "cannot set up" in visible_text(stage.controller.setup)
     stage.close()
 
@@ -92,7 +92,7 @@ def test_damaged_stored_plan_is_reported_and_kept(stage):
     stage.store_plan()
     (file := PlanStore(stage.places).current_file).write_text("[cluster")
     stage.open_window()
-    assert stage.page.trouble.isVisible()
+    assert stage.page.message_bar.isVisible()
     assert stage.page.plan.isVisible()
     assert file.read_text() == "[cluster"
 
@@ -115,7 +115,7 @@ def test_pause_during_change_takes_effect_after_it(visiting):
     visiting.click(visiting.page.progress.pause)
     assert visiting.stop is None
     assert visiting.page.controller.progress.passwords_held == ()
-    assert visiting.acts().count("registration_cancelled") == 1
+    assert visiting.event_names().count("registration_cancelled") == 1
     assert not list(visiting.drive.iterdir())
 
 
@@ -154,7 +154,7 @@ def test_input_just_after_sleep_does_not_keep_the_passwords(visiting, answers):
 
 def test_leaving_tab_clears_typed_password(visiting):
     visiting.type_password()
-    visiting.page.window().controller.turn_to(CEREMONY)
+    visiting.page.window().controller.select_page(CEREMONY)
     assert typed_secrets(visiting) == []
 
 
@@ -162,7 +162,7 @@ def test_closing_window_during_change_does_not_repeat_it(qtbot, visiting):
     visiting.type_password()
     visiting.page.progress.primary.click()
     assert visiting.page.window().close()
-    assert visiting.page.controller.runner.look().passwords_held == ()
+    assert visiting.page.controller.runner.refresh().passwords_held == ()
     restarted = SetupStage(qtbot, visiting.folder)
     restarted.resume()
     if isinstance(restarted.stop, stops.PasswordStop):
@@ -234,7 +234,7 @@ def test_deleting_embedded_cluster_says_so_disconnects_and_does_not_recreate_it(
 def test_cost_reminder_is_shown_on_all_tabs_until_dismissed(stage):
     controller = stage.open_window()
     controller.setup.reminded.emit("An HSM is running and being charged.")
-    controller.turn_to(CEREMONY)
+    controller.select_page(CEREMONY)
     assert "An HSM is running and being charged." in visible_text(controller.reminder)
     controller.reminder.go.click()
     assert controller.setup.isVisible()
@@ -263,10 +263,10 @@ def test_user_lists_of_setup_and_session_stay_in_sync(visiting):
     visiting.enter_password()
     assert context.state.cluster_state.user(name, "crypto-user")
     visiting.click(visiting.page.progress.pause)
-    controller.turn_to(CEREMONY)
+    controller.select_page(CEREMONY)
     operation = CreateUserOperation("officer7", Role.ADMIN, Secret(PASSWORD))
     context.do(lambda flow: flow.run(operation))
-    controller.turn_to(SETUP)
+    controller.select_page(SETUP)
     visiting.settle()
     assert visiting.facts.cluster_state.user("officer7", "admin")
 
@@ -283,7 +283,7 @@ def test_real_cluster_shows_its_cost_and_causes_reminder(stage):
     cost = stage.page.progress.side.cost
     assert cost.isVisible()
     assert cost.amount.text() == f"EUR {40 * price_of(stage.context.settings).per_hsm_hour:.2f}"
-    assert cost.words.text().startswith("2 HSMs since")
+    assert cost.message_label.text().startswith("2 HSMs since")
     assert controller.reminder.isVisible()
     stage.click(stage.page.progress.new_plan)
     assert f"A new plan does not delete {cluster_id}" in visible_text(stage.page.notice)

@@ -126,10 +126,10 @@ def test_wrong_password_is_reported_and_field_keeps_focus(stage):
     stage.press()
     stage.poll()
     field = stage.page.window().focusWidget()
-    assert stage.page.progress.trouble.isVisible()
+    assert stage.page.progress.message_bar.isVisible()
     assert (type(field), field.text()) == (SecretField, "")
     stage.enter_password()
-    assert not stage.page.progress.trouble.isVisible()
+    assert not stage.page.progress.message_bar.isVisible()
 
 
 def test_token_goes_to_plan_folder_without_drive(visiting):
@@ -176,7 +176,7 @@ def test_key_is_registered_only_after_its_words_are_shown(visiting):
     (wrong := visiting.folder / "wrong.pem").write_bytes(key_of("user3").public.pem())
     visiting.view.card.box.dropped.emit([signed, wrong])
     visiting.settle()
-    assert "does not match the key" in visible_text(visiting.page.progress.trouble)
+    assert "does not match the key" in visible_text(visiting.page.progress.message_bar)
     assert not visiting.page.progress.primary.isVisible()
     visiting.write_reply()
     visiting.poll()
@@ -184,7 +184,7 @@ def test_key_is_registered_only_after_its_words_are_shown(visiting):
     assert " ".join(visiting.view.phrase.words) == first_words(visiting.stop.key_fingerprint)
     assert visiting.stop.key_fingerprint.hex(" ", 2) in visible_text(visiting.view)
     assert "openssl pkey" in visible_text(visiting.view)
-    assert not visiting.page.progress.trouble.isVisible()
+    assert not visiting.page.progress.message_bar.isVisible()
     assert visiting.harness.asked_for(RegisterQuorumKey) == 0
     visiting.press("Register key")
     assert visiting.page.progress.side.heading.text() == "1 of 3 keys registered"
@@ -265,7 +265,7 @@ def test_rejection_is_shown_and_needs_a_reason_to_execute(approving):
     assert approving.view.card.headline.text() == "Rejected by user1"
     first = approving.view.card.approver_statuses.cards[0]
     assert first.accessibleName() == f"user1: Rejected. {REJECTION_REASON}"
-    assert approving.view.act_words() == "Request a new token"
+    assert approving.view.button_text() == "Request a new token"
     approving.click(button_of(approving, "Execute anyway..."))
     dialog = approving.page.findChild(ConfirmExecutionDialog)
     assert not dialog.primary.isEnabled()
@@ -370,7 +370,7 @@ def test_second_window_keeps_the_open_token_and_its_approval(approving, qtbot):
 
 def test_user_with_mfa_is_advised_to_remove_it(stage):
     stage.harness.with_key()
-    flow = stage.harness.flow().at_tool.ceremonies()
+    flow = stage.harness.flow().commands.ceremonies()
     flow.session.open_session()
     flow.session.log_in("user1", Role.CRYPTO_USER, password_of("user1"))
     enable_mfa(flow, "user1")

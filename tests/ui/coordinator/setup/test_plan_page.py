@@ -29,7 +29,7 @@ from approver_gui.ui.coordinator.setup.dialogs import PriceDialog
 from approver_gui.ui.coordinator.setup.plan_page import PlanPage, StartDialog
 from tests.cluster.aws_stand_in import CLUSTER, a_cluster, answer, denial, plane_at, stand_in
 from tests.flows.setup.harness import USERS, SetupHarness, authority_pair
-from tests.flows.setup.plans import a_draft, an_aws_draft, ports_of, random_plan
+from tests.flows.setup.plans import a_draft, an_aws_draft, dependencies_of, random_plan
 from tests.ui.base_driver import BaseDriver, type_twice
 from tests.ui.findings import texts, visible_text
 from tests.ui.font_scaling import scaled_font
@@ -50,10 +50,10 @@ class PlanDriver(BaseDriver):
             places=harness.places,
             settings=Settings(language="en").with_price("1.50", "EUR", "2026-01-01"),
             journal=recognition.journal,
-            keeper=recognition.keeper,
+            roster_file=recognition.roster_file,
             clock=harness.clock,
             open_hsm=lambda _connection: harness.connect(),
-            office=ports_of(harness, lambda _choice: plane_at(aws.url)),
+            setup_dependencies=dependencies_of(harness, lambda _choice: plane_at(aws.url)),
         )
         self.record_crashes()
         self.started, self.window = [], None
@@ -372,7 +372,7 @@ def test_connected_cluster_fills_in_its_users(unopened):
 def large_cluster_draft(harness, admins, others):
     """Return the draft for a cluster that has a key, and additional admins and crypto users."""
     harness.with_key()
-    facts = open_setup(harness.target, ports_of(harness)).read_facts()
+    facts = open_setup(harness.target, dependencies_of(harness)).read_facts()
     model = facts.cluster_state.user(USERS[0], Role.CRYPTO_USER.value)
     users = (
         *facts.cluster_state.users,

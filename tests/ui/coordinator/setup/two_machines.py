@@ -10,7 +10,7 @@ from approver_gui.ui.coordinator.setup.authority_dialogs import (
     SignCaRequestDialog,
 )
 from tests.keys.stand_ins import PASSPHRASE
-from tests.ui.base_driver import acts_of, type_twice
+from tests.ui.base_driver import actions_of, type_twice
 from tests.ui.coordinator.setup.stage import SetupStage
 from tests.ui.findings import visible_text
 
@@ -20,7 +20,7 @@ def opened(stage: SetupStage, size: tuple[int, int] = (1024, 700)) -> Authoritie
     controller = stage.open_window(size=size)
     (entry,) = (
         action
-        for action in acts_of(controller.window)
+        for action in actions_of(controller.window)
         if action.text() == tr("&Issuing CAs...")
     )
     entry.trigger()

@@ -121,7 +121,7 @@ class ApproverPreview(QWidget):
         self._has_approvers = has_approvers
         self._caption.show_text(tr("Preview for approvers") if has_approvers else tr("Preview"))
         note = large_file_note(draft.sheet for draft in drafts) if has_approvers else None
-        self.large_files.tell(translate(note))
+        self.large_files.show_or_hide(translate(note))
         if drafts == self._drafts:
             return
         self._drafts = drafts
@@ -173,7 +173,7 @@ class ApproverPreview(QWidget):
             self._warning_counts[draft] = count
         if draft == self._selected():
             self._shown = draft
-            self.error.show_trouble(result if isinstance(result, ApproverError) else None)
+            self.error.show_error(result if isinstance(result, ApproverError) else None)
             self._show(result if isinstance(result, DraftPreview) else None)
         self._update()
         self.changed.emit()
@@ -196,7 +196,7 @@ class ApproverPreview(QWidget):
             if finding.words == COMPARISON_ADVICE and _checksum_of(preview):
                 continue  # The checksum's card has the advice for the coordinator.
             if finding.mark != "good" and finding not in self.content.row_warnings:
-                panel = MessagePanel(finding.mark, words=translate(finding.words))
+                panel = MessagePanel(finding.mark, message=translate(finding.words))
                 self._findings.addWidget(panel.link_checks([finding.check_id]))
 
     def _unfold(self) -> None:

@@ -11,7 +11,7 @@ from PySide6.QtGui import QGuiApplication
 from approver_gui.flows.ceremony.operations.changed_files import (
     Origins,
     changed_files,
-    changed_words,
+    changed_message,
 )
 from approver_gui.flows.ceremony.operations.kinds import SignPayload
 from approver_gui.flows.ceremony.page.file_notes import FileCorrection
@@ -38,7 +38,7 @@ class ChangedFileNotice(MessagePanel):
 
     def __init__(self, context: CoordinatorContext) -> None:
         super().__init__("doubt")
-        self.words.setFocusPolicy(Qt.FocusPolicy.TabFocus)
+        self.message_label.setFocusPolicy(Qt.FocusPolicy.TabFocus)
         self.is_comparing = False
         self._is_unseen = False
         self._text = ""
@@ -85,17 +85,17 @@ class ChangedFileNotice(MessagePanel):
         self._report(correction.changed, tr("Check the new content before you send it."))
 
     def _report(self, changed: Origins, advice: str) -> None:
-        problem = translate(changed_words(changed))
+        problem = translate(changed_message(changed))
         self._text = " ".join((problem, tr("Nothing was sent."), advice))
         self._is_unseen = True
         self._pause.stop()
         self.changed.emit()
-        self.words.setFocus()
+        self.message_label.setFocus()
 
     def follow(self, operation: SignPayload | None, *, is_content_shown: bool) -> None:
         """Update the notice for the form's present operation, if it has one."""
-        rejections = self._correction.rejection_words(operation) if self._correction else None
-        self.tell("\n".join(filter(None, (self._text, translate(rejections)))))
+        rejections = self._correction.rejection_message(operation) if self._correction else None
+        self.show_or_hide("\n".join(filter(None, (self._text, translate(rejections)))))
         if self._is_unseen:
             self._pause.turn(on=is_content_shown)
 
@@ -106,7 +106,7 @@ class ChangedFileNotice(MessagePanel):
         self._last_changed = set()
         self._is_unseen = False
         self._pause.stop()
-        self.tell("")
+        self.show_or_hide("")
 
     def _on_pause_ended(self) -> None:
         self._is_unseen = False
@@ -125,12 +125,12 @@ class CorrectionNotice(MessagePanel):
         """Update the note. It is a warning if the form has the rejected content."""
         correction = self.correction
         if correction is None:
-            self.tell("")
+            self.show_or_hide("")
             return
         is_same = correction.has_same_data(operation)
-        rejections = correction.rejection_words(operation if is_same else None)
+        rejections = correction.rejection_message(operation if is_same else None)
         effect = say("When you send the correction, the rejected {name} is withdrawn.")
         effect = effect.format(name=correction.operation.payload.name)
-        self.tell(
+        self.show_or_hide(
             f"{translate(rejections)}\n{translate(effect)}", "doubt" if is_same else "note"
         )

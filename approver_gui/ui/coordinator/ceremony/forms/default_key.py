@@ -68,7 +68,7 @@ class DefaultKey(QObject):
         form.addRow(note)
         form.setRowVisible(note, False)
 
-        self._selected.connect(lambda: note.tell_in(form, self._why_not_selected()))
+        self._selected.connect(lambda: note.show_or_hide_row(form, self._why_not_selected()))
 
     def _why_not_selected(self) -> str:
         names = self._choice.names

@@ -220,7 +220,7 @@ class TransactionForm(OperationForm):
         self._inputs = inputs
         self._operations = ()
         self._is_busy = True
-        self.error.show_trouble(None)
+        self.error.show_error(None)
         finish = partial(self._finish, inputs)
         run = self._context.worker.run
         if path and source is None:
@@ -259,7 +259,7 @@ class TransactionForm(OperationForm):
             self._update()
             return
         if isinstance(result, ApproverError):
-            self.error.show_trouble(result)
+            self.error.show_error(result)
         else:
             self._operations = result
         self._render()
@@ -339,7 +339,7 @@ class ConfirmStopDialog(TaskDialog):
         )
         self.note(tr("This key needs no approvals, so no one else will check the transaction."))
         for finding in stops[:MAX_STOPS]:
-            panel = MessagePanel("stop", words=translate(finding.words))
+            panel = MessagePanel("stop", message=translate(finding.words))
             self.put_above(panel.link_checks([finding.check_id]))
         if len(stops) > MAX_STOPS:
             self.note(tr("And {count} more.").format(count=len(stops) - MAX_STOPS))
@@ -349,7 +349,7 @@ class ConfirmStopDialog(TaskDialog):
     def is_complete(self) -> bool:
         return self.is_filled_in()
 
-    def act(self) -> None:
+    def submit(self) -> None:
         reason = " ".join(self.reason.text().split())
         self.succeed()
         self.wanted.emit(reason)

@@ -159,7 +159,7 @@ class CollectingStage(PagePart):
             if is_on_page:
                 announce(self._page, message)
             else:
-                self._model.said.emit(message)
+                self._model.status_changed.emit(message)
 
     def _announce_progress(self, before: CeremonyPageState) -> None:
         """Announce new approvals and unusable tokens, whichever page is open."""
@@ -293,7 +293,7 @@ class ReplyIntake(PagePart):
                 except RefusedError as error:  # an approval of an earlier token
                     refusal = refusal or error  # the newest image's
             if refusal and not found and self._requests.of_ended_tokens():
-                self._model.said.emit(translate(refusal.detail))
+                self._model.status_changed.emit(translate(refusal.detail))
             if found and target_id:
                 self.importer.add(target_id, found, are_found=True)
             elif rejections := [file for file in found if may_be_rejection(file[1])]:
@@ -304,7 +304,7 @@ class ReplyIntake(PagePart):
                 message = say(
                     "If one of these unread images is a reply, add it separately: {files}"
                 )
-                self._model.said.emit(translate(message.format(files=names)))
+                self._model.status_changed.emit(translate(message.format(files=names)))
 
         if paths := [file for file in files if isinstance(file, Path)]:
             self._context.worker.run(partial(scan_drop, paths), add, self._model.fail)
@@ -342,7 +342,7 @@ class ReplyIntake(PagePart):
 
     def _on_late_files(self, messages: Sequence[Sentence]) -> None:
         message = tr("No files were added. Select an operation that is waiting for replies.")
-        self._model.said.emit(translate(messages[-1]) if messages else message)
+        self._model.status_changed.emit(translate(messages[-1]) if messages else message)
         if messages:
             self._requests.reload()
 
@@ -351,7 +351,7 @@ class ReplyIntake(PagePart):
         self._model.add_events(target_id, events)
         group = self._requests.of_ended_tokens()
         if group and group.id == target_id and events.entries:  # Its log is on another screen.
-            self._model.said.emit(translate(events.entries[-1].words))
+            self._model.status_changed.emit(translate(events.entries[-1].message))
         if self._requests.groups and any(e.verdict is Verdict.DOUBT for e in events.entries):
             self._requests.reload()
 
@@ -362,7 +362,7 @@ class ReplyIntake(PagePart):
         op_ids = {it.operation_id for it in self._state.shown if isinstance(it, Ceremony)}
         for note in reversed(update.notes):
             if note.cause is NoteCause.EARLIER_TOKEN and note.operation_id in op_ids:
-                self._model.said.emit(translate(about_file(note.file, note.words)))
+                self._model.status_changed.emit(translate(about_file(note.file, note.message)))
                 return
 
     def _on_noted(self, update: NoteUpdate) -> None:

@@ -27,12 +27,12 @@ from approver_gui.flows.exchange.operation_names import drive_folder
 from approver_gui.flows.exchange.places import is_available
 from approver_gui.flows.exchange.unread import content_id
 from approver_gui.flows.exchange.watched_folder import Files, FolderContent, FolderScan
-from approver_gui.flows.files import drive_name
 from approver_gui.flows.folder_timeout import watching
 from approver_gui.flows.gate.collector import Baselines, ReplyCollector
+from approver_gui.flows.user_files import drive_name
 from approver_gui.tokens.documents import may_be_rejection
 from approver_gui.ui.controls.worker import Worker
-from approver_gui.ui.coordinator.context import LOOK_MS, CoordinatorContext, FolderWatch
+from approver_gui.ui.coordinator.context import POLL_MS, CoordinatorContext, FolderWatch
 
 _COLLECTING_MS = 1000  # A reply needs two scans, and should appear within two seconds.
 _MAX_OWN = 1000
@@ -131,9 +131,9 @@ class DriveWatch(FolderWatch):
             self._ids = ids
             if not collecting:
                 self.nearby.clear()
-            self._timer.setInterval(_COLLECTING_MS if collecting else LOOK_MS)
+            self._timer.setInterval(_COLLECTING_MS if collecting else POLL_MS)
             if ids:
-                self.look_again()
+                self.scan_again()
 
     def choose(self, folder: Path | None) -> None:
         root = drive_folder(folder) if folder else None
@@ -163,14 +163,14 @@ class DriveWatch(FolderWatch):
                 drop.record(self._unread_replies, ids)
                 self._collector.add_scanned(drop.read)
 
-            self._worker.run(record, lambda _none: self.look_again(), self._fail)
+            self._worker.run(record, lambda _none: self.scan_again(), self._fail)
 
-    def look_again(self) -> None:
+    def scan_again(self) -> None:
         """Scan now, or as soon as the current scan has ended."""
         self._is_outdated = self._is_scanning
-        self.look()
+        self.scan()
 
-    def look(self) -> None:
+    def scan(self) -> None:
         if not self._is_scanning:
             self._is_scanning = True
             watch = self.watch
@@ -211,7 +211,7 @@ class DriveWatch(FolderWatch):
         scans = self._collector.poll_snapshots(folders, filter(None, (*others, watch)))
         fresh = (data for _name, data in (*rejections, *(f for it in scans for f in it.fresh)))
         self._unread_replies.add_read(map(content_id, filter(may_be_rejection, fresh)))
-        unread = self._unread_replies.look(pending, located.places)
+        unread = self._unread_replies.scan(pending, located.places)
         baselines = self._next_baselines(collecting, located.root)
         return _DriveScan(media, names, located, scans, unread, rejections, baselines)
 
@@ -247,12 +247,12 @@ class DriveWatch(FolderWatch):
             self._report(result.scans)
         self.looked.emit()
         if self._is_outdated:
-            self.look_again()
+            self.scan_again()
 
     def _report(self, scans: Collection[FolderScan]) -> None:
         if fresh := [(path.name, data) for scan in scans for path, data in scan.fresh]:
             own = {(path.name, data) for path, data in self._own}
             if replies := [file for file in self._collector.new(fresh) if file not in own]:
                 self.fresh.emit(replies)
-        if errors := [error for scan in scans for error in scan.watch.troubles]:
+        if errors := [error for scan in scans for error in scan.watch.errors]:
             self.unreadable.emit(errors)

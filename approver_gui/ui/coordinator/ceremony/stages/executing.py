@@ -61,7 +61,7 @@ class BatchRunner(PagePart):
         """Execute the items in ``ready``. If ``ready`` is None, request the missing tokens."""
         self._stopped.discard(batch.id)
         state = self._state.with_batch(batch)
-        self._model.set(replace(state, stepping=state.stepping | {batch.id}, trouble=None))
+        self._model.set(replace(state, stepping=state.stepping | {batch.id}, error=None))
         self._continue(batch.id, BatchRun(self._new_collector(), clearance, ready))
 
     def _continue(self, batch_id: str, previous: BatchRun) -> None:
@@ -98,8 +98,8 @@ class BatchRunner(PagePart):
 
     def _end(self, batch_id: str, error: ApproverError | None) -> None:
         state = self._state
-        shown = self._state.trouble or error
-        self._model.set(replace(state, stepping=state.stepping - {batch_id}, trouble=shown))
+        shown = self._state.error or error
+        self._model.set(replace(state, stepping=state.stepping - {batch_id}, error=shown))
         if error and error is not shown:
             self._model.noticed.emit(error)
         self.ended.emit(batch_id)
@@ -146,14 +146,14 @@ class ExecutionStage(PagePart):
             else:
                 execute(UNANSWERED)
 
-        self._model.set(replace(self._state, acting=self._state.chosen, trouble=None))
+        self._model.set(replace(self._state, acting=self._state.chosen, error=None))
         step = partial(
             check_before_executing, ceremonies=ceremonies, collector=self._new_collector()
         )
         self._context.do(step, checked, self._model.fail)
 
     def _execute(self, ceremony: Ceremony, clearance: Clearance) -> None:
-        self._model.set(replace(self._state, acting=ceremony.id, trouble=None))
+        self._model.set(replace(self._state, acting=ceremony.id, error=None))
         collector = self._new_collector()
 
         def done(_result: object) -> None:

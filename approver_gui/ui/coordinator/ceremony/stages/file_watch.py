@@ -10,7 +10,7 @@ from approver_gui.flows.ceremony.operations.changed_files import (
     FileOrigin,
     Origins,
     changed_files,
-    changed_words,
+    changed_message,
     origins_of,
 )
 from approver_gui.flows.ceremony.operations.kinds import SignPayload
@@ -22,7 +22,7 @@ from approver_gui.flows.ceremony.page.file_notes import (
 from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.worker import Timer, Worker
 from approver_gui.ui.coordinator.ceremony.model import CeremonyModel, PagePart
-from approver_gui.ui.coordinator.context import LOOK_MS
+from approver_gui.ui.coordinator.context import POLL_MS
 
 
 class ChosenFileWatch(PagePart):
@@ -39,7 +39,7 @@ class ChosenFileWatch(PagePart):
         # A file is compared in full again when its state changes, as it does by signing.
         self._watched: Mapping[FileOrigin, object] = {}
         self._is_new = False  # whether the watched files have not been compared yet
-        self._timer = Timer(self, LOOK_MS, self._poll)
+        self._timer = Timer(self, POLL_MS, self._poll)
 
     @property
     def is_comparing(self) -> bool:
@@ -53,13 +53,13 @@ class ChosenFileWatch(PagePart):
             self._watched = watched
             self._is_new = True
             self._timer.turn(on=bool(watched))
-            self._look()
+            self._scan()
 
     def _poll(self) -> None:
         if self._page.isVisible():
-            self._look()
+            self._scan()
 
-    def _look(self) -> None:
+    def _scan(self) -> None:
         if self._watched and not self._watcher.is_busy:
             job = partial(changed_files, self._watched, is_polling=not self._is_new)
             self._is_new = False
@@ -70,7 +70,7 @@ class ChosenFileWatch(PagePart):
             self._model.changed_files = changed
             self._model.set(self._state)
         if self._is_new:
-            self._look()
+            self._scan()
 
     def open_form(self, prepare: Callable[[], FileCorrection]) -> None:
         """Prepare a correction in the background, and open it unless the user has moved on."""
@@ -101,8 +101,8 @@ class ChosenFileWatch(PagePart):
             elif self._page.isVisible() and self._state.chosen == chosen:
                 self.corrected.emit(correction)
             else:  # The form may be in use for another operation.
-                problem = translate(changed_words(correction.changed))
-                self._model.said.emit(" ".join((problem, tr("Nothing was sent."))))
+                problem = translate(changed_message(correction.changed))
+                self._model.status_changed.emit(" ".join((problem, tr("Nothing was sent."))))
 
         job = partial(find_correction, operation, reason, ceremony_id, self._context.journal)
         self._comparer.run(job, compared, self._model.fail)

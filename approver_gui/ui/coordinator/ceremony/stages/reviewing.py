@@ -16,13 +16,13 @@ from approver_gui.errors import ApproverError, FileAccessError
 from approver_gui.flows.ceremony.coordinator import CoordinatorFlow
 from approver_gui.flows.ceremony.model import Ceremony, CoordinatorState, LoggedIn
 from approver_gui.flows.ceremony.page.event_log import NewEvents, reply_events
-from approver_gui.flows.ceremony.page.headlines import veto_words
+from approver_gui.flows.ceremony.page.headlines import veto_message
 from approver_gui.flows.ceremony.page.request_groups import (
     RequestGroup,
     read_group,
     request_title,
 )
-from approver_gui.flows.ceremony.returned_files import AddedReply
+from approver_gui.flows.ceremony.reply_delivery import AddedReply
 from approver_gui.flows.ceremony.reviews.replies import ReplyState, ReviewStatus
 from approver_gui.flows.ceremony.reviews.requests import needs_password
 from approver_gui.flows.ceremony.reviews.store import StoredRequest
@@ -38,9 +38,9 @@ from approver_gui.ui.coordinator.ceremony.answer_dialog import ask_about_repeats
 from approver_gui.ui.coordinator.ceremony.dialogs import SendCodeDialog
 from approver_gui.ui.coordinator.ceremony.model import CeremonyModel, PagePart
 from approver_gui.ui.coordinator.ceremony.request_view import (
-    RequestScene,
     RequestTokenDialog,
     RequestView,
+    RequestViewState,
 )
 from approver_gui.ui.coordinator.ceremony.widgets import CeremonyViewState
 
@@ -168,7 +168,7 @@ class OpenRequests(PagePart):
             live = (c.id for c in self._state.live if group and group.has(c))
             self._model.add_events(next(live, group_id), events)
             if events.entries:
-                self._model.said.emit(translate(events.entries[-1].words))
+                self._model.status_changed.emit(translate(events.entries[-1].message))
         self.reload()
 
 
@@ -213,7 +213,7 @@ class ReviewStage(PagePart):
     def _select(self, group_id: str) -> None:
         if any(row.id == group_id for row in self._state.requests):
             self._file_at = 0
-            self._model.set(replace(self._state, chosen=group_id, trouble=None))
+            self._model.set(replace(self._state, chosen=group_id, error=None))
 
     def select_file(self, at: int) -> None:
         self._file_at = at
@@ -235,9 +235,9 @@ class ReviewStage(PagePart):
                 stored.id, partial(self.reviews.preview, stored)
             ),
         )
-        view.show_request(self.scene(group, at), state, at)
+        view.show_request(self.view_state(group, at), state, at)
 
-    def scene(self, group: RequestGroup, at: int) -> RequestScene:
+    def view_state(self, group: RequestGroup, at: int) -> RequestViewState:
         sheet = group.requests[0].sheet
         now = self._context.clock()
         summary = [tr("Requested by {user}").format(user=sheet.requester), sheet.reason]
@@ -252,8 +252,8 @@ class ReviewStage(PagePart):
             elif rejections:
                 files = (file for stored in group.requests for file in stored.rejections)
                 names = sorted({file.rejection.username.lower() for file in files})
-                rejections.append(veto_words(", ".join(names), has_token=False))
-        return RequestScene(
+                rejections.append(veto_message(", ".join(names), has_token=False))
+        return RequestViewState(
             id=group.id,
             title=translate(group.title),
             summary=" \u00b7 ".join(filter(None, summary)),
@@ -286,17 +286,17 @@ class ReviewStage(PagePart):
         digests = [stored.request.digest for stored in group.requests]
         record = partial(record_code_shown, digests, self._context.journal)
         self._context.worker.run(record, ignore, self._model.noticed.emit)
-        scene = self.scene(group, 0)
+        view_state = self.view_state(group, 0)
         dialog = SendCodeDialog(
-            scene.title,
+            view_state.title,
             f"request-{group.id}",
             lambda with_payloads: self.reviews.pack(
                 group.requests, with_payloads=with_payloads
             ),
             self._page,
-            has_payload=scene.signs,
+            has_payload=view_state.signs,
         )
-        dialog.words.show_files(scene.words)
+        dialog.words.show_files(view_state.words)
         dialog.accepted.connect(self.scan_asked)
         dialog.open()
 
@@ -313,12 +313,12 @@ class ReviewStage(PagePart):
         A dialog opens first if too few approvers have accepted, an approver has rejected the
         request, or the operation needs a new password.
         """
-        scene = self.scene(group, 0)
+        view_state = self.view_state(group, 0)
         is_secret = needs_password(group.requests[0])
-        if scene.obstacle or self._acting:
+        if view_state.obstacle or self._acting:
             return
         if group.needs_dialog:
-            dialog = RequestTokenDialog(scene, self._page, needs_password=is_secret)
+            dialog = RequestTokenDialog(view_state, self._page, needs_password=is_secret)
             dialog.open_for(partial(self._issue, group))
         else:
             self._issue(group)
@@ -385,7 +385,7 @@ class ReviewStage(PagePart):
     def report_withdrawal(self, operation_ids: list[str]) -> None:
         def done() -> None:
             message = tr("Withdrawn: operation {id}").format(id=", ".join(operation_ids))
-            self._model.said.emit(message)
+            self._model.status_changed.emit(message)
             if not self._state.chosen:
                 self.emptied.emit()
 

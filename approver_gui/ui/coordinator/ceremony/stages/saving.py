@@ -30,9 +30,9 @@ from approver_gui.flows.ceremony.page.recipient_files import (
 from approver_gui.flows.ceremony.page.state import idle_batch
 from approver_gui.flows.ceremony.transactions import finished_transaction
 from approver_gui.flows.exchange.places import is_available
-from approver_gui.flows.files import free_name, portable_file_name
 from approver_gui.flows.folder_timeout import require_response
 from approver_gui.flows.gate.objections import UNANSWERED, Clearance
+from approver_gui.flows.user_files import free_name, portable_file_name
 from approver_gui.text import Sentence, say
 from approver_gui.ui.controls.dialogs import ask_new_file
 from approver_gui.ui.controls.theme import tr
@@ -115,7 +115,7 @@ class OutcomeStage(PagePart):
 
     def sign_more(self) -> None:
         batch = self._state.batch
-        execution = self._state.deed
+        execution = self._state.execution
         operation = batch.items[0].operation if batch else execution and execution.operation
         if isinstance(operation, SignPayload):
             self.like_asked.emit(operation)
@@ -126,7 +126,7 @@ class OutcomeStage(PagePart):
         if (
             execution := deciding_part(overview(batch, state.all_executions))
             if batch
-            else state.deed
+            else state.execution
         ):
             self.report_asked.emit(execution.id)
 
@@ -163,7 +163,7 @@ class ResultSaver(PagePart):
 
     def _report_saved(self, item_id: str, message: Sentence) -> None:
         """Log a success and remove the error of an earlier attempt. Other errors stay."""
-        if self._error and self._state.trouble is self._error:
+        if self._error and self._state.error is self._error:
             self._model.clear_error()
         self._model.log_success(item_id, message)
 
@@ -178,7 +178,7 @@ class ResultSaver(PagePart):
 
         If ``folder`` is given, it already has the receipt, and no file name is asked for.
         """
-        if (execution := self._state.deed) is None:
+        if (execution := self._state.execution) is None:
             return
         form = view.form.form()
         artefact_title = view.save.text().removesuffix("...")
@@ -304,7 +304,9 @@ class ResultSaver(PagePart):
                     with_receipts=not chosen,
                 )
                 context.worker.run(
-                    partial(job, journal=context.journal, made=context.signature_store),
+                    partial(
+                        job, journal=context.journal, signature_store=context.signature_store
+                    ),
                     done,
                     self._fail,
                 )
@@ -314,13 +316,13 @@ class ResultSaver(PagePart):
                 self._on_batch_saved(after)
                 message = say("The result was saved to {path}, read back and compared.")
                 self._report_saved(batch.id, message.format(path=str(path)))
-            if error := after.items[0].trouble:
+            if error := after.items[0].error:
                 self._fail(error)
 
         context.worker.run(propose, ask, self._fail)
 
     def save_receipt(self) -> None:
-        if (execution := self._state.deed) is None:
+        if (execution := self._state.execution) is None:
             return
         journal = self._context.journal
         if path := self._ask_path(tr("Save receipt"), receipts.propose_name(execution)):

@@ -5,7 +5,7 @@ import hashlib
 
 import pytest
 
-from approver_gui.flows.ceremony.operations.payload import MAX_KEPT_BYTES
+from approver_gui.flows.ceremony.operations.payload import MAX_CONTENT_BYTES
 from approver_gui.payloads.preview import Coverage
 from tests.ui.coordinator.shown_pages import OperationPageDriver
 from tests.ui.findings import visible_text
@@ -20,14 +20,14 @@ def test_preview_shows_payload_warnings_before_sending(operation_ui):
     assert not preview.isVisible()
     operation_ui.open_files(AMBIGUOUS, "pay.json")
     assert "pay.json" in preview.headline.kicker.text()
-    assert preview.status.words.text() == "Warnings: 1"
+    assert preview.status.message_label.text() == "Warnings: 1"
     operation_ui.open_files(b'{"pay": 1}', "pay.json")
-    assert preview.status.words.text().startswith("Not yet compared with earlier")
+    assert preview.status.message_label.text().startswith("Not yet compared with earlier")
 
 
 def test_preview_says_what_approvers_need_for_a_large_file(operation_ui):
     preview = operation_ui.page.approver_preview
-    operation_ui.open_files(bytes(MAX_KEPT_BYTES + 1), "disk.img")
+    operation_ui.open_files(bytes(MAX_CONTENT_BYTES + 1), "disk.img")
     assert "not sent with a token: disk.img. Approvers need the author's" in visible_text(
         preview
     )

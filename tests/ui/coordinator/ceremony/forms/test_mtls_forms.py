@@ -58,7 +58,7 @@ def test_choosing_an_unreadable_file_clears_the_previous_certificate(admin, coor
     for content in (CA_PEM, b"text"):
         page.register_anchor.take(coordinator_ui.write_file(content, f"{len(content)}.pem"))
         coordinator_ui.settle()
-    assert page.trouble.isVisible()
+    assert page.message_bar.isVisible()
     assert not page.ask.isEnabled()
 
 

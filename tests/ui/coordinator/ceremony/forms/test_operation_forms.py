@@ -196,7 +196,7 @@ def test_crypto_user_changes_own_password_without_approvals(operation_ui, coordi
     type_twice(page.password.typed)
     assert page.ask.text() == "Change the password of user1 (crypto-user) now"
     operation_ui.ask()
-    assert not page.trouble.isVisible()
+    assert not page.message_bar.isVisible()
     assert coordinator_ui.state.runs[-1].stage.name == "executed"
 
 
@@ -253,10 +253,10 @@ def test_new_key_is_protected_from_deletion_by_default(operation_ui, coordinator
 
 def test_deletion_below_the_policys_quorum_is_not_called_a_permanent_loss(recognising_ui):
     recognising_ui.log_in("user3")
-    keeper = recognising_ui.context.keeper
-    keeper.load()
+    roster_file = recognising_ui.context.roster_file
+    roster_file.load()
     roster = replace(a_roster(), policy=Policy(excludes_requester=True))
-    keeper.save(roster, [member.user_id for member in roster.members])
+    roster_file.save(roster, [member.user_id for member in roster.members])
     recognising_ui.do(lambda flow: flow.session.close())
     driver = OperationPageDriver(recognising_ui, "admin")
     page, form = driver.page, driver.page.delete_user

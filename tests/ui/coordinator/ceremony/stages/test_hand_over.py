@@ -56,7 +56,7 @@ def test_request_tokens_and_receipt_share_one_folder_and_id_across_a_restart(win
     scan_drives(window)
     assert page.watch.watch.folder == stick
     assert page.request_view.headline.text().startswith("2 ")
-    window.press(page.request_view.act)
+    window.press(page.request_view.main_button)
     scan_drives(window)
     window.stage.pass_time(660)
     page.tick()
@@ -65,10 +65,10 @@ def test_request_tokens_and_receipt_share_one_folder_and_id_across_a_restart(win
     scan_drives(window)
     tokens = {f"{op_id}-token-2{end}.json" for end in ("", ".sheet")}
     assert {path.name for path in folder.glob("*-token-*")} == tokens
-    assert (folder / f"{op_id}-token-2.json").read_bytes() == page.board.ceremony.original
-    approve_on_drive(window, folder, page.board.ceremony)
+    assert (folder / f"{op_id}-token-2.json").read_bytes() == page.page_state.ceremony.original
+    approve_on_drive(window, folder, page.page_state.ceremony)
     assert not page.view.problems.isVisible()
-    window.press(page.view.act)
+    window.press(page.view.main_button)
     assert (folder / f"{op_id}.receipt.json").is_file()
     assert page.outcome.steps.marks[-1] == "good"
     assert page.outcome.operation_id.text() == f"ID {op_id}"
@@ -103,7 +103,7 @@ def test_receipt_waits_for_the_drive_and_finds_it_under_another_mount_point(wind
     approve_on_drive(window, folder, ceremony)
     moved, window.media = stick.rename(stick.with_name("stick1")), ()
     scan_drives(window)
-    window.press(page.view.act)
+    window.press(page.view.main_button)
     window.press(page.outcome.receipt_code)  # The drive needs the receipt anyway.
     page.findChild(ReceiptCodeDialog).close()
     assert page.outcome.steps.marks[-1] == "clock"
@@ -125,7 +125,7 @@ def test_receipt_of_an_unlisted_ceremony_is_saved_when_the_drive_returns(window,
     approve_on_drive(window, folder, ceremony)
     away, window.media = stage.drive.rename(stage.drive.with_name("away")), ()
     scan_drives(window)
-    window.press(window.page.view.act)
+    window.press(window.page.view.main_button)
     if restarts:
         settings = stage.context.settings
         stage.restart().context.settings, stage.context.signature_store = settings, store
@@ -148,7 +148,7 @@ def test_receipt_is_saved_to_another_drive_only_on_request(window):
     (other := window.stage.folder / "other").mkdir()
     window.media = (other,)
     scan_drives(window)
-    window.press(page.view.act)
+    window.press(page.view.main_button)
     assert (file_names_in(other), page.outcome.save_receipt.text()) == (
         set(),
         "Save receipt to other",
@@ -185,16 +185,16 @@ def test_replies_are_collected_from_a_second_drive(window):
     shutil.copytree(folder, second / folder.name)
     window.media = (window.stage.drive, second)
     approve_on_drive(window, second / folder.name, ceremony)
-    assert window.page.view.act.isEnabled()
+    assert window.page.view.main_button.isEnabled()
 
 
 def test_unread_file_in_the_operation_folder_blocks_the_execution(window):
     ceremony, folder = copy_token(window)
     approve_on_drive(window, folder, ceremony)
     (folder / "user1.rejected.json").write_bytes(b'{"format": "approver-gui/rej')
-    window.press(window.page.view.act)
-    assert window.page.board.ceremony.is_live
-    assert "user1.rejected.json" in visible_text(window.page.trouble)
+    window.press(window.page.view.main_button)
+    assert window.page.page_state.ceremony.is_live
+    assert "user1.rejected.json" in visible_text(window.page.message_bar)
 
 
 def test_rejection_in_the_operation_folder_is_shown(window):
@@ -211,7 +211,7 @@ def test_id_is_kept_for_a_reissued_token_but_not_for_a_second_execution(window):
     first = window.begin()
     window.do(lambda flow: flow.forget(first.id))
     second = window.ready()
-    window.press(window.page.view.act)
+    window.press(window.page.view.main_button)
     third = window.begin()
     assert first.operation_id == second.operation_id == first.token.digest.hex()[:8]
     assert third.operation_id == third.token.digest.hex()[:8] != first.operation_id
@@ -235,7 +235,7 @@ def test_link_named_like_the_operation_folder_is_not_followed(window):
     scan_drives(window)
     window.press(window.page.view.hand_out)
     assert file_names_in(outside) == set()
-    assert "Cannot write the file" in visible_text(window.page.trouble)
+    assert "Cannot write the file" in visible_text(window.page.message_bar)
 
 
 def test_choosing_an_operation_folder_remembers_its_drive(window):
@@ -263,7 +263,7 @@ def test_batch_has_one_folder_with_a_receipt_for_each_file(coordinator_ui):
     scan_drives(
         window
     )  # The payloads are named like JSON files, so the watcher waits for the rest.
-    window.press(window.bar.act)
+    window.press(window.bar.main_button)
     scan_drives(window)
     receipts = {path.name for path in folder.glob("*.receipt.json")}
     assert receipts == {f"{ceremony.operation_id}.receipt.json" for ceremony in live}

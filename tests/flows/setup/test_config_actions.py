@@ -67,25 +67,25 @@ def env(tmp_path):
 
 
 def test_cluster_check_distinguishes_known_states_and_raises_other_errors(env):
-    look = env.founding.look()
-    assert look.trouble is None
-    assert look.cluster_state.user("admin", "unactivated-admin")
-    assert env.activated().founding.look().cluster_state.user("admin", "admin")
+    tool_info = env.founding.query()
+    assert tool_info.error is None
+    assert tool_info.cluster_state.user("admin", "unactivated-admin")
+    assert env.activated().founding.query().cluster_state.user("admin", "admin")
     for message in (
         error_messages.NOT_INITIALISED,
         error_messages.NO_ISSUER,
         error_messages.OTHER_ISSUER,
     ):
         env.faults[requests.ListUsers] = fail_before(refusal(message))
-        look = env.founding.look()
-        assert (look.cluster_state, look.trouble.sentence) == (None, message)
+        tool_info = env.founding.query()
+        assert (tool_info.cluster_state, tool_info.error.sentence) == (None, message)
     env.faults[requests.ListUsers] = fail_before(refusal("The moon is full"))
     with pytest.raises(HsmRefusedError, match="moon"):
-        env.founding.look()
+        env.founding.query()
     env.cluster.set_fault(Fault(FaultKind.HSM_MISSING, 2))
     env.faults.clear()
     with pytest.raises(HsmUnreachableError):
-        env.founding.look()
+        env.founding.query()
 
 
 # --- Activation and users ---
@@ -105,8 +105,8 @@ def test_activation_and_user_creation_are_idempotent(env):
 
     again, user = env.founding.activate(password_of("another")), create(env.founding, "USER1")
 
-    assert "already activated" in str(again.words)
-    assert "not changed" in str(user.words)
+    assert "already activated" in str(again.message)
+    assert "not changed" in str(user.message)
     assert (env.asked_for(requests.Activate), env.asked_for(requests.CreateUser)) == (1, 1)
     env.faults[requests.LogOut] = fail_before(lost_session())  # a failed logout undoes nothing
     create(env.founding, "user1", Role.ADMIN)  # a different user, because of its role
@@ -160,7 +160,7 @@ def test_only_the_first_change_of_the_quorum_value_needs_no_approvals(env):
 
     assert env.values() == {"user": 1, "quorum": 2}
     for result in (done, again):
-        assert "Next, set the value for the user service" in str(result.next_words)
+        assert "Next, set the value for the user service" in str(result.next_step_message)
         assert "fewer than 4 approvers is risky" in str(result.cautions[0])
     with pytest.raises(RefusedError, match="now requires approvals"):
         env.founding.set_quorum_values(ADMIN, 3)
@@ -180,7 +180,7 @@ def test_only_the_first_change_of_the_quorum_value_needs_no_approvals(env):
 # --- Failures ---
 
 
-ACTS = [
+EVENTS = [
     (requests.Activate, "activation", lambda it: it.activate(password_of("admin"))),
     (requests.CreateUser, "user_creation", create),
     (requests.SetQuorumValue, "quorum_setting", lambda it: it.set_quorum_values(ADMIN, 2)),
@@ -192,7 +192,7 @@ ACTS = [
 ]
 
 
-@pytest.mark.parametrize(("kind", "event", "do"), ACTS)
+@pytest.mark.parametrize(("kind", "event", "do"), EVENTS)
 def test_step_is_retried_only_if_its_request_did_not_take_effect(env, kind, event, do):
     if kind is not requests.Activate:
         env.populated(EVERYBODY, ADMINS)
@@ -206,12 +206,12 @@ def test_step_is_retried_only_if_its_request_did_not_take_effect(env, kind, even
     env.faults[kind] = fail_before(lost_session())
     with pytest.raises(HsmSessionLostError):
         do(env.founding)
-    assert env.acts()[-1] == f"{event}_refused"
+    assert env.event_names()[-1] == f"{event}_refused"
 
     env.faults[kind] = fail_after(unknown_outcome())
     with pytest.raises(HsmOutcomeUnknownError):
         do(env.founding)
-    assert env.acts()[-2:] == [f"{event}_begun", f"{event}_unknown"]
+    assert env.event_names()[-2:] == [f"{event}_begun", f"{event}_unknown"]
     do(env.founding)
     assert env.asked_for(kind) == 2
 
@@ -240,8 +240,8 @@ def test_key_is_generated_once_by_its_owner_and_found_afterwards(env):
     again = env.founding.make_key(login("user1"), KEY_CONFIG)
     listed = env.founding.find_key(login("user1"), KEY_CONFIG.label)
 
-    assert "was generated" in str(generated.words)
-    assert "already exists" in str(again.words)
+    assert "was generated" in str(generated.message)
+    assert "already exists" in str(again.message)
     pair = (generated.private, generated.public)
     assert pair == (again.private, again.public) == (listed.private, listed.public)
     assert "cannot approve yet: user3" in str(generated.cautions[0])

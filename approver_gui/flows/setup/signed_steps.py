@@ -44,15 +44,14 @@ from approver_gui.flows.ceremony.operations.admin import SetQuorum
 from approver_gui.flows.ceremony.operations.checks import approvals_needed
 from approver_gui.flows.ceremony.operations.kinds import KeyKind, KeyName, SignPayload
 from approver_gui.flows.ceremony.operations.payload import of_data
-from approver_gui.flows.ceremony.returned_files import ReturnedFile, add_returned
+from approver_gui.flows.ceremony.reply_delivery import ReturnedFile, add_returned
 from approver_gui.flows.ceremony.sheets import AttachedFiles, CopiedToken, attached_files
 from approver_gui.flows.cluster.cluster_state import REGISTERED, ClusterState
-from approver_gui.flows.cluster.roster_keeper import RosterFile
-from approver_gui.flows.exchange.returned import signature_damage
+from approver_gui.flows.cluster.roster_file import RosterFile
+from approver_gui.flows.exchange.reply_checks import signature_damage
 from approver_gui.flows.exchange.watched_folder import Files
-from approver_gui.flows.files import read_file
 from approver_gui.flows.gate.collector import ReplyCollector
-from approver_gui.flows.gate.objections import decide, rejection_words
+from approver_gui.flows.gate.objections import decide, rejection_message
 from approver_gui.flows.people.held_keys import (
     active_holders,
     held_key_error,
@@ -62,6 +61,7 @@ from approver_gui.flows.people.held_keys import (
 from approver_gui.flows.setup.facts import KnownKey
 from approver_gui.flows.setup.key_doubts import ReplyPool
 from approver_gui.flows.setup.login import Login, journalled, log_out, password_only
+from approver_gui.flows.user_files import read_file
 from approver_gui.hsm.answers import FULL, User, UserRef
 from approver_gui.hsm.port import HsmSession
 from approver_gui.hsm.requests import GenerateToken, ListUsers, RegisterQuorumKey
@@ -82,7 +82,7 @@ from approver_gui.tokens.approval_count import ApprovalCount, FileFinding
 from approver_gui.tokens.codec import comparison_digest, digests, dump, parse
 from approver_gui.tokens.documents import read_document, subject_of
 from approver_gui.tokens.rejection import RejectionFile
-from approver_gui.tokens.sheet import SignedOperationRequest
+from approver_gui.tokens.sheet import SheetFile
 from approver_gui.tokens.voters import MistakeKind
 
 # --- Verifying returned files ---
@@ -211,7 +211,7 @@ def _signature_error(
     key: rsa_key.PublicKey, digest: bytes, signature: bytes, known: Known
 ) -> BadSignatureError:
     mistake = diagnose(key, digest, signature)
-    message = mistake.words if mistake else say("The cause is unknown.")
+    message = mistake.message if mistake else say("The cause is unknown.")
     hint = say("Nothing was sent. Have the token signed again, and provide both files.")
     if mistake and mistake.kind is MistakeKind.OTHER_KEY:
         owner = next((name for name, candidate in known if candidate == key), None)
@@ -243,7 +243,7 @@ def _signature_error(
 class RegisteredKey:
     """A key that is registered in the cluster and marked as proven in the roster."""
 
-    words: Sentence
+    message: Sentence
     cautions: tuple[Sentence, ...] = ()
 
 
@@ -399,11 +399,11 @@ class Registration:
     def _register(self, reply: VerifiedReply) -> None:
         listed = user_of(self._hsm.ask(ListUsers()), self.username, self.role.value)
         before = self._roster_file.load()
-        kept = self._with_key(before, reply.key)
+        updated = self._with_key(before, reply.key)
         # otherwise the old key could be mistaken for this one
         if listed is None or not listed.quorum:
-            kept = kept.proved({self.user_id}, self._clock())
-        self._roster_file.save(kept, {self.user_id})
+            updated = updated.proved({self.user_id}, self._clock())
+        self._roster_file.save(updated, {self.user_id})
         try:
             self._hsm.ask(RegisterQuorumKey(reply.key.pem(), reply.signed_file))
         except HsmOutcomeUnknownError:
@@ -456,7 +456,7 @@ class Registration:
         self._hsm.close()
 
 
-def begin(
+def begin_registration(
     hsm: HsmSession,
     login: Login,
     journal: Journal,
@@ -487,9 +487,9 @@ class OpenCeremony:
     Only ``abort`` may be called from another thread.
     """
 
-    def __init__(self, flow: CoordinatorFlow, ident: str, journal: Journal) -> None:
+    def __init__(self, flow: CoordinatorFlow, user_id: str, journal: Journal) -> None:
         self.flow = flow
-        self._ceremony_id = ident
+        self._ceremony_id = user_id
         self._journal = journal
         self.executed: Ceremony | None = None  # set by ``finish``
         self.collector = ReplyCollector()
@@ -539,10 +539,10 @@ class OpenCeremony:
             notices = add_returned(self.flow, fresh).notices
             for file in fresh:
                 self.unusable_files.pop(file.name, None)
-            for file, verdict, words in notices:
+            for file, verdict, sentence in notices:
                 damage = signature_damage(file.data)
                 if damage or read_signatures(file.data):
-                    message = say("{file}: {words}").format(file=file.name, words=words)
+                    message = say("{file}: {words}").format(file=file.name, words=sentence)
                     check_id = "M4" if damage else "M14"
                     self.unusable_files[file.name] = FileFinding(
                         check_id, verdict, message, file.name
@@ -559,8 +559,8 @@ class OpenCeremony:
         stage = self.ceremony.stage
         rejections = self.ceremony.verified_rejections
         if rejections and isinstance(stage, TokenUnusable):
-            why = rejection_words(rejections[0])
-            raise RefusedError(say("An approver rejected this operation"), why, stage.words)
+            why = rejection_message(rejections[0])
+            raise RefusedError(say("An approver rejected this operation"), why, stage.message)
 
     def _execute(self) -> Ceremony:
         self.flow.execute(self._ceremony_id, self.clearance, self.collector)
@@ -589,12 +589,12 @@ class UserQuorumChange(OpenCeremony):
     def __init__(
         self,
         flow: CoordinatorFlow,
-        ident: str,
+        user_id: str,
         value: int,
         journal: Journal,
         require_enough: Callable[[ClusterState], None] | None = None,
     ) -> None:
-        super().__init__(flow, ident, journal)
+        super().__init__(flow, user_id, journal)
         self.value = value
         self._require_enough = require_enough
         self.token_file = self.ceremony.original
@@ -722,16 +722,18 @@ def verified_pair(
     return None
 
 
-def approvals_of(original: bytes, files: Iterable[tuple[str, bytes]]) -> Files:
+def signed_files_of(original: bytes, files: Iterable[tuple[str, bytes]]) -> Files:
     """Return the signed copies of a token, and the signed sheets that refer to it."""
-    digest = token_of(original)
-    return tuple(file for file in files if file[1] != original and token_of(file[1]) == digest)
+    digest = token_digests(original)
+    return tuple(
+        file for file in files if file[1] != original and token_digests(file[1]) == digest
+    )
 
 
-def token_of(untrusted: bytes) -> bytes:
+def token_digests(untrusted: bytes) -> bytes:
     """Return the digests of a token file or of a signed sheet's token, joined, or b""."""
     match read_document(untrusted):
-        case None | RejectionFile() | SignedOperationRequest(signatures=()):
+        case None | RejectionFile() | SheetFile(signatures=()):
             return b""
         case document:
             return subject_of(document)

@@ -44,10 +44,10 @@ from approver_gui.errors import (
     KeyStoreError,
     RefusedError,
 )
-from approver_gui.files import make_private_folder, write_atomically
+from approver_gui.filesystem import make_private_folder, write_atomically
 from approver_gui.flows.cluster.history import cluster_history
 from approver_gui.flows.cluster.roster_errors import ForkedPolicyError, MissingRosterError
-from approver_gui.flows.files import changing, read_file, write_and_record, writing
+from approver_gui.flows.user_files import changing, read_file, write_and_record, writing
 from approver_gui.journal import Entry, Fact, Journal, JournalEvent
 from approver_gui.keys.pem import MAX_PEM_BYTES, parse_public_pem
 from approver_gui.keys.policy import PolicyStep, fault_of, votes
@@ -138,8 +138,8 @@ class PolicyMemory:
 
     def whose(self, file: bytes) -> SheetCluster | None:
         """Return the cluster that a roster file was saved for on this computer, or None."""
-        kept = self._journal.find(sha256=sha256(file).hexdigest())
-        names = [name for entry in kept if (name := entry.text("cluster"))]
+        entries = self._journal.find(sha256=sha256(file).hexdigest())
+        names = [name for entry in entries if (name := entry.text("cluster"))]
         return SheetCluster("", names[-1]) if names else None
 
     def require_latest(
@@ -550,14 +550,14 @@ class RosterFile:
     def is_user_list_newer(self) -> bool:
         """Return whether the cluster's users were listed after the roster last gained a key."""
         listings = (JournalEvent.SESSION_OPENED, JournalEvent.USERS_MISSING)
-        acts = (
+        events = (
             *listings,
             JournalEvent.KEY_CHANGED,
             JournalEvent.ROSTER_IMPORTED,
             JournalEvent.RULES_SEEN,
         )
         entries = self.journal.find(
-            *acts, cluster=self.cluster.known_as if self.cluster else ""
+            *events, cluster=self.cluster.known_as if self.cluster else ""
         )
         return bool(entries) and entries[-1].event in listings
 
@@ -573,29 +573,29 @@ class RosterFile:
         cluster = self.cluster or self._recorded_cluster()
         if cluster is None:
             return
-        acts = (
+        events = (
             JournalEvent.ROSTER_CHANGED,
             JournalEvent.ROSTER_IMPORTED,
             JournalEvent.RULES_SEEN,
             JournalEvent.ROSTER_WAIVED,
         )
-        entries = cluster_history(self.journal, cluster.known_as, *acts)
+        entries = cluster_history(self.journal, cluster.known_as, *events)
         if entries and entries[-1].event == JournalEvent.ROSTER_WAIVED:
             return
         saved = next((it.text("sha256") for it in reversed(entries) if it.text("sha256")), "")
         copy = earlier_rosters_folder(self.path) / f"{saved}.json"
-        kept = None
+        stored = None
         with suppress(ApproverError):
-            kept = parse(read_file(copy, MAX_FILE_BYTES)) if saved else None
+            stored = parse(read_file(copy, MAX_FILE_BYTES)) if saved else None
         # The journal does not record a policy that has no number, but the kept copy has it.
-        had_policy = isinstance(kept, Roster) and not present_terms(kept).is_free
+        had_policy = isinstance(stored, Roster) and not present_terms(stored).is_free
         if not (had_policy or self._memory.last(cluster)):
             return
         hint = say(
             "Import the latest roster on the Team tab, copy it to that path, or use --roster"
             " with execute and request."
         )
-        if kept:
+        if stored:
             hint = say("{hint} The last one saved here is {copy}.").format(
                 hint=hint, copy=str(copy)
             )

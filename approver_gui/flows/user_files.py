@@ -30,7 +30,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from approver_gui.errors import FileAccessError, JournalError, file_advice
-from approver_gui.files import (
+from approver_gui.filesystem import (
     HANDED_ON,
     MAX_PIPE_BYTES,
     PRIVATE,
@@ -272,22 +272,22 @@ def write_private_file(path: Path, data: bytes) -> None:
 
 
 def write_and_record(
-    path: Path, data: bytes, journal: Journal, act: JournalEvent, **facts: Fact
+    path: Path, data: bytes, journal: Journal, event: JournalEvent, **facts: Fact
 ) -> None:
     """Write a new file and record its SHA-256 in the journal.
 
     The file is kept even if the journal cannot be written.
     """
     write_file(path, data)
-    record_saved(path, data, journal, act, **facts)
+    record_saved(path, data, journal, event, **facts)
 
 
 def record_saved(
-    path: Path, data: bytes, journal: Journal, act: JournalEvent, **facts: Fact
+    path: Path, data: bytes, journal: Journal, event: JournalEvent, **facts: Fact
 ) -> None:
     """Record a file that has been written. A JournalError says that the file exists anyway."""
     try:
-        journal.record(act, file=str(path), sha256=sha256(data).hexdigest(), **facts)
+        journal.record(event, file=str(path), sha256=sha256(data).hexdigest(), **facts)
     except JournalError as error:
         detail = say("{file} was saved and can be used, but that was not recorded. {why}")
         detail = detail.format(file=str(path), why=error.detail)

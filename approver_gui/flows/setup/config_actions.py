@@ -21,18 +21,18 @@ from approver_gui.flows.ceremony.operations.kinds import KeyKind, NewKeyConfig
 from approver_gui.flows.cluster.cluster_state import ClusterState
 from approver_gui.flows.cluster.missed_hsms import SentUserChange, UserChangeKind
 from approver_gui.flows.people.policy import PolicyEditor, WantedPolicy
-from approver_gui.flows.setup import registration
-from approver_gui.flows.setup.certificate_actions import require_its_issuer
-from approver_gui.flows.setup.cluster_info import (
+from approver_gui.flows.setup import signed_steps
+from approver_gui.flows.setup.action_base import (
     ClusterInfo,
     cluster_lock,
     journalled_change,
     require_cluster,
 )
+from approver_gui.flows.setup.certificate_actions import require_its_issuer
 from approver_gui.flows.setup.config import ClusterConfig, UserConfig
 from approver_gui.flows.setup.facts import KnownKey, SetupFacts, rehearsal_digests
 from approver_gui.flows.setup.hsm_commands import (
-    MadeKey,
+    ConfiguredKey,
     ToolResult,
     extractable,
     rehearsal_payload,
@@ -71,7 +71,7 @@ def security_group_note(facts: SetupFacts, *, is_rehearsal: bool) -> Sentence:
     ).format(group=group)
 
 
-class HsmActions(ClusterInfo):
+class ConfigActions(ClusterInfo):
     """The set-up actions that apply the configuration with cloudhsm-cli and its host.
 
     After an unknown outcome, the cluster is queried to find out what happened. The action is
@@ -109,24 +109,24 @@ class HsmActions(ClusterInfo):
             journalled_change(self, Task.HOST_PREPARATION, issuer=issuer_hex, address=where),
         ):
             placed = machine.place(issuer)
-            self.said = (placed.words(),)
+            self.notes = (placed.message(),)
             self.record(
                 JournalEvent.CERTIFICATE_PLACED,
                 file=placed.path,
-                kept=placed.kept,
+                kept=placed.backup_path,
                 was_there=placed.was_there,
                 issuer=issuer_hex,
             )
             if where or machine.manual_configuration(""):
                 try:
-                    self.said = (*self.said, self._configure(where))
+                    self.notes = (*self.notes, self._configure(where))
                 except (HsmRefusedError, HsmUnreachableError) as error:
                     # add-cluster may refuse a cluster that is already configured.
                     is_known = isinstance(error, HsmRefusedError) and not machine.has_address
                     if (where and not is_known) or not self.read_facts().answers:
                         raise
                     message = say("{detail} The cluster responds, so the set-up continues.")
-                    self.said = (*self.said, message.format(detail=error.detail))
+                    self.notes = (*self.notes, message.format(detail=error.detail))
         return self.read_facts()
 
     def configure_all_hsms(self) -> SetupFacts:
@@ -138,9 +138,9 @@ class HsmActions(ClusterInfo):
         configured = self.machine.configure(addresses)
         if configured.line:
             self.record(
-                JournalEvent.TOOL_CONFIGURED, line=configured.line, said=configured.said
+                JournalEvent.TOOL_CONFIGURED, line=configured.line, said=configured.output
             )
-        return configured.words()
+        return configured.message()
 
     def _issuer_pem(self) -> bytes:
         pem = self.files.read(self.files.issuer_place)
@@ -162,7 +162,7 @@ class HsmActions(ClusterInfo):
         known = self.hsm_addresses()
         return address if address and address not in known else " ".join(known)
 
-    def save_wishes(self, cluster_config: ClusterConfig) -> SetupFacts:
+    def save_config(self, cluster_config: ClusterConfig) -> SetupFacts:
         require_cluster(self)
         if problems := cluster_config.problems():
             raise RefusedError(
@@ -183,16 +183,18 @@ class HsmActions(ClusterInfo):
         return self.read_local_facts()
 
     def activate(self, password: Secret) -> SetupFacts:
-        return self._do(lambda: self.at_tool.activate(password))
+        return self._do(lambda: self.commands.activate(password))
 
-    def create_user(self, admin: Login, wished: UserConfig, password: Secret) -> SetupFacts:
-        return self.create_users(admin, [(wished, password)])
+    def create_user(
+        self, admin: Login, user_config: UserConfig, password: Secret
+    ) -> SetupFacts:
+        return self.create_users(admin, [(user_config, password)])
 
     def create_users(
-        self, admin: Login, wished: Iterable[tuple[UserConfig, Secret]]
+        self, admin: Login, user_configs: Iterable[tuple[UserConfig, Secret]]
     ) -> SetupFacts:
-        wanted = tuple(wished)
-        create = self.at_tool.create_user
+        wanted = tuple(user_configs)
+        create = self.commands.create_user
 
         def create_all() -> ToolResult:
             return [create(admin, user.username, user.role, word) for user, word in wanted][-1]
@@ -202,14 +204,14 @@ class HsmActions(ClusterInfo):
         users = [(user.username.lower(), user.role.value) for user, _password in wanted]
         return self._changing_users(Task.USER_CREATION, users, lambda: self._do(create_all))
 
-    def begin_registration(self, login: Login) -> registration.Registration:
+    def begin_registration(self, login: Login) -> signed_steps.Registration:
         """Request a registration token. Its session stays open until explicitly ended."""
         if opened := self.registration:
             message = say("A registration for {user} is in progress.").format(
                 user=opened.username
             )
             raise wrong_state_error(message, say("Finish or cancel it first."))
-        self._registration = begun = self.at_tool.begin_registration(login)
+        self._registration = begun = self.commands.begin_registration(login)
         return begun
 
     def finish_registration(self, signed_file: bytes, public_pem: bytes) -> SetupFacts:
@@ -222,7 +224,7 @@ class HsmActions(ClusterInfo):
 
         def register() -> SetupFacts:
             done = self._exclusively(lambda: opened.finish(signed_file, public_pem))
-            return self._say(done.words, *done.cautions)
+            return self._say(done.message, *done.cautions)
 
         user = (opened.username.lower(), opened.role.value)
         return self._changing_users(Task.REGISTRATION, [user], register)
@@ -237,8 +239,8 @@ class HsmActions(ClusterInfo):
         done = task_event(task, TaskOutcome.DONE)
         sent = (done, task_event(task, TaskOutcome.UNKNOWN))
         begun = task_event(task, TaskOutcome.BEGUN)
-        acts = (begun, *sent, task_event(task, TaskOutcome.REFUSED))
-        find_entries = partial(self.services.journal.find, *acts, cluster=self.cluster_id)
+        events = (begun, *sent, task_event(task, TaskOutcome.REFUSED))
+        find_entries = partial(self.services.journal.find, *events, cluster=self.cluster_id)
         earlier = len(find_entries())
         before = self.facts.cluster_state if self.facts else None
         planned = [self._user_change(task, user, before, None) for user in users]
@@ -257,7 +259,7 @@ class HsmActions(ClusterInfo):
                 unsent = [it for it in unsent if not change.overwrites(it)]
                 if entry.event == done or change.lacks_hsm:
                     is_in_doubt = self.missed_hsms.record(change, after)
-                    self.said += (change.first_warning(),) if is_in_doubt else ()
+                    self.notes += (change.first_warning(),) if is_in_doubt else ()
             # A change that was begun but has no recorded outcome may have been sent.
             lacks_outcome = entries and entries[-1].event == begun
             if not lacks_outcome:
@@ -286,9 +288,9 @@ class HsmActions(ClusterInfo):
     def set_quorum_values(self, admin: Login) -> SetupFacts:
         """Apply the configured admin quorum as far as is possible without approvals."""
         value = self._configured_quorum()
-        return self._do(lambda: self.at_tool.set_quorum_values(admin, value))
+        return self._do(lambda: self.commands.set_quorum_values(admin, value))
 
-    def begin_user_value(self, admin: Login) -> registration.UserQuorumChange:
+    def begin_user_value(self, admin: Login) -> signed_steps.UserQuorumChange:
         """Start collecting approvals for the ``user`` quorum value, in an open session."""
         if self.user_value:
             raise wrong_state_error(
@@ -298,7 +300,7 @@ class HsmActions(ClusterInfo):
                 say("Finish or cancel that operation first."),
             )
         value = self._configured_quorum()
-        self._user_value = begun = self.at_tool.begin_user_value(admin, value)
+        self._user_value = begun = self.commands.begin_user_value(admin, value)
         return begun
 
     def finish_user_value(self) -> SetupFacts:
@@ -328,7 +330,9 @@ class HsmActions(ClusterInfo):
         key = self._configured_key()
         state = self.read_local_facts().cluster_state
         quorums = [value for _service, value in state.quorum_values] if state else []
-        rules = PolicyEditor(self.services.keeper, self.services.journal, self.services.clock)
+        rules = PolicyEditor(
+            self.services.roster_file, self.services.journal, self.services.clock
+        )
         with cluster_lock(self):
             needs = max(key.manage, key.use, *quorums)
             rules.create_first(WantedPolicy(policy, key.owner, "", needs))
@@ -336,7 +340,7 @@ class HsmActions(ClusterInfo):
 
     def make_key(self, owner: Login) -> SetupFacts:
         config = self._configured_key()
-        key = self._exclusively(lambda: self.at_tool.make_key(owner, config))
+        key = self._exclusively(lambda: self.commands.make_key(owner, config))
         return self.record_key(config, key)
 
     def take_keys(self, username: str, keys: Sequence[Key]) -> None:
@@ -367,12 +371,12 @@ class HsmActions(ClusterInfo):
 
     def begin_first_signature(
         self, owner: Login, kind: KeyKind
-    ) -> registration.FirstSignatureFlow | Sentence:
+    ) -> signed_steps.FirstSignatureFlow | Sentence:
         """Request the rehearsal signature's token, or sign immediately if none is needed."""
         file = self.rehearsal_file()
         journal = self.services.journal
-        how = self.at_tool.ceremonies(), owner, self._known_key()
-        return registration.begin_first_signature(*how, kind=kind, file=file, journal=journal)
+        how = self.commands.ceremonies(), owner, self._known_key()
+        return signed_steps.begin_first_signature(*how, kind=kind, file=file, journal=journal)
 
     def _known_key(self) -> KnownKey:
         if key := self.read_local_facts().key:
@@ -383,7 +387,7 @@ class HsmActions(ClusterInfo):
 
     def _do(self, action: Callable[[], ToolResult]) -> SetupFacts:
         done = self._exclusively(action)
-        return self._say(done.words, *done.cautions, done.next_words)
+        return self._say(done.message, *done.cautions, done.next_step_message)
 
     def _exclusively[T](self, action: Callable[[], T]) -> T:
         """Run an action under the cluster lock, so that no other window duplicates it."""
@@ -395,14 +399,14 @@ class HsmActions(ClusterInfo):
             raise
 
     def _say(self, *messages: Sentence | None) -> SetupFacts:
-        self.said = tuple(message for message in messages if message)
+        self.notes = tuple(message for message in messages if message)
         return self.read_facts()
 
     def _config(self) -> ClusterConfig:
         """Return the configuration, or raise an error if it changed since it was shown."""
         shown = self.facts
         config = self.files.cluster_config()
-        if shown is not None and not shown.folder_trouble and shown.cluster_config != config:
+        if shown is not None and not shown.folder_error and shown.cluster_config != config:
             self.read_local_facts()
             raise wrong_state_error(
                 say("The set-up choices have changed since they were shown."),
@@ -427,9 +431,9 @@ class HsmActions(ClusterInfo):
             )
         return config
 
-    def record_key(self, config: NewKeyConfig, key: MadeKey) -> SetupFacts:
+    def record_key(self, config: NewKeyConfig, key: ConfiguredKey) -> SetupFacts:
         self._keep(key.private, key.extractable, config.owner)
-        return self._say(key.words, *key.cautions)
+        return self._say(key.message, *key.cautions)
 
     def _keep(self, new: Key, extractable_keys: tuple[str, ...], owner: str) -> None:
         """Record a key's current attributes in the journal, if they have changed."""

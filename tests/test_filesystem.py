@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from approver_gui.files import (
+from approver_gui.filesystem import (
     TEMPORARY_PREFIX,
     TEMPORARY_SUFFIX,
     allowing_pipes,

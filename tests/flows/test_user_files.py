@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from approver_gui.errors import FileAccessError
-from approver_gui.flows.files import (
+from approver_gui.flows.user_files import (
     MAX_MEDIA,
     companion_file,
     drive_of,
@@ -31,7 +31,7 @@ from tests.flows.mounts import MOUNTINFO, USB_DRIVE
 from tests.systems import has_mode
 
 TOO_LONG = "name is too long|full path is too long"
-WORDS = {
+MESSAGES = {
     errno.EACCES: "does not have permission",
     errno.EPERM: "does not have permission",
     errno.EROFS: "write-protected",
@@ -46,8 +46,8 @@ def path(tmp_path):
     return tmp_path / "file.json"
 
 
-def refused(words: str):
-    return pytest.raises(FileAccessError, match=words)
+def refused(message: str):
+    return pytest.raises(FileAccessError, match=message)
 
 
 def fail(monkeypatch, name: str, number: int) -> None:
@@ -65,7 +65,7 @@ def test_read_file_returns_content_up_to_size_limit(path):
 
 
 @pytest.mark.parametrize(
-    ("number", "message"), [*WORDS.items(), (errno.EINVAL, "This is not a regular file.")]
+    ("number", "message"), [*MESSAGES.items(), (errno.EINVAL, "This is not a regular file.")]
 )
 def test_os_errors_on_read_are_explained(path, monkeypatch, number, message):
     path.write_bytes(b"content")
@@ -95,7 +95,7 @@ def test_permission_error_names_file_owner_and_fix(path, monkeypatch):
 @pytest.mark.parametrize(
     ("function", "number", "message"),
     [
-        *(("open", *case) for case in WORDS.items()),
+        *(("open", *case) for case in MESSAGES.items()),
         *((name, errno.ENOSPC, "The drive is full.") for name in ("write", "fsync", "link")),
         ("open", errno.EINVAL, "This file name is not allowed"),
     ],

@@ -45,7 +45,7 @@ from approver_gui.errors import (
     OtherClusterError,
     RefusedError,
 )
-from approver_gui.files import (
+from approver_gui.filesystem import (
     HANDED_ON,
     PRIVATE,
     locked,
@@ -77,13 +77,12 @@ from approver_gui.flows.cluster.cluster_state import ClusterState, number_in
 from approver_gui.flows.cluster.known_keys import KeyRecord, KnownKeys
 from approver_gui.flows.cluster.missed_hsms import MissedHsms
 from approver_gui.flows.cluster.restores import Restore, latest_restore
-from approver_gui.flows.cluster.roster_keeper import RosterFile
-from approver_gui.flows.files import is_directory, read_file, unreadable, writing
+from approver_gui.flows.cluster.roster_file import RosterFile
 from approver_gui.flows.setup import config as config_file
 from approver_gui.flows.setup import facts
 from approver_gui.flows.setup.config import ClusterConfig
 from approver_gui.flows.setup.facts import (
-    KEY_ACTS,
+    KEY_EVENTS,
     UNACTIVATED,
     ControlPlaneKind,
     FirstSignatureState,
@@ -99,8 +98,9 @@ from approver_gui.flows.setup.leftover_accounts import (
     RestoreFindings,
     restore_findings,
 )
-from approver_gui.flows.setup.registration import Registration, UserQuorumChange
+from approver_gui.flows.setup.signed_steps import Registration, UserQuorumChange
 from approver_gui.flows.setup.target import AwsChoice, ByHandChoice, EmbeddedChoice, SetupTarget
+from approver_gui.flows.user_files import is_directory, read_file, unreadable, writing
 from approver_gui.hsm.host import Host
 from approver_gui.hsm.types import Role
 from approver_gui.journal import (
@@ -152,18 +152,20 @@ class ClusterFolder:
             raise unreadable(self.path, error) from error
 
     def places(
-        self, papers: ClusterCertificates, parts: Iterable[CertificateRole]
+        self, certificates: ClusterCertificates, parts: Iterable[CertificateRole]
     ) -> Iterator[tuple[Path, bytes | None]]:
         """Yield the path and content of each certificate in ``parts`` and of both roots.
 
         The content is None for a missing certificate.
         """
-        yield from ((self.place(part), papers.part(part)) for part in parts)
-        yield from ((self.place(root), papers.root(root)) for root in RootOwner)
+        yield from ((self.place(part), certificates.part(part)) for part in parts)
+        yield from ((self.place(root), certificates.root(root)) for root in RootOwner)
 
-    def missing(self, papers: ClusterCertificates) -> tuple[str, ...]:
+    def missing(self, certificates: ClusterCertificates) -> tuple[str, ...]:
         """Return the names of the missing certificate files that verification needs."""
-        return tuple(place.name for place, pem in self.places(papers, BEFORE) if pem is None)
+        return tuple(
+            place.name for place, pem in self.places(certificates, BEFORE) if pem is None
+        )
 
     def read(self, path: Path) -> bytes | None:
         return read_file(path, MAX_FILE_BYTES) if os.path.lexists(path) else None
@@ -200,7 +202,7 @@ _PLANE_KINDS = {
     ByHandChoice: ControlPlaneKind.BY_HAND,
 }
 _CONTENT_TASKS = (Task.USER_CREATION, Task.REGISTRATION, Task.QUORUM_SETTING, Task.KEY_MAKING)
-_CONTENT_ACTS = {
+_CONTENT_EVENTS = {
     *(task_event(task, outcome) for task in _CONTENT_TASKS for outcome in TaskOutcome),
     *(
         JournalEvent.REGISTRATION_DOUBTED,
@@ -227,7 +229,7 @@ class SetupServices:
     founding: HsmCommands
     host: Callable[[], Host]  # connects to the host that runs cloudhsm-cli
     journal: ClusterJournal
-    keeper: RosterFile
+    roster_file: RosterFile
     clock: Callable[[], datetime]
     recognition: ClusterRecognition | None = (
         None  # None if the cluster's identity is not checked
@@ -250,17 +252,17 @@ class ClusterInfo:
     """The known state of a cluster, shared by all set-up actions."""
 
     # messages from the last cloudhsm-cli action, for other programs
-    said: tuple[Sentence, ...] = ()
+    notes: tuple[Sentence, ...] = ()
 
     def __init__(self, target: SetupTarget, services: SetupServices) -> None:
         self.target = target
         self.services = services
         self.facts: SetupFacts | None = None  # the latest known state, also after an error
         self.described: ClusterDescription | None = None  # the control plane's last response
-        self.plane_trouble: ApproverError | None = None  # why the last query failed
+        self.aws_error: ApproverError | None = None  # why the last query failed
         self.held = FolderContents()  # the files last checked; actions send these bytes
         self.machine = services.host()  # replaced after each abort
-        self.at_tool = services.founding
+        self.commands = services.founding
         # Quorum-protected keys that a session reported as extractable, in addition to those in
         # the journal.
         self.extractable: tuple[str, ...] = ()
@@ -358,12 +360,12 @@ class ClusterInfo:
             way=_PLANE_KINDS[type(self.target.plane)],
             cluster_id=self.cluster_id,
             described=self.described,
-            plane_trouble=self.plane_trouble,
-            folder_trouble=failure,
+            aws_error=self.aws_error,
+            folder_error=failure,
             noted=noted,
             at_host=self._host_facts(files.issuer),
             cluster_state=state,
-            tool_trouble=self._tool_error,
+            cli_error=self._tool_error,
             roster=roster,
             cluster_config=files.cluster_config,
             key=key,
@@ -376,7 +378,7 @@ class ClusterInfo:
         try:
             self.facts = known if failure else self._with_files(known, files)
         except CertificateError as error:
-            self.facts = replace(known, folder_trouble=error)
+            self.facts = replace(known, folder_error=error)
         return self.facts
 
     def _after_restore(
@@ -428,7 +430,7 @@ class ClusterInfo:
         """Abort all calls waiting on cloudhsm-cli or its host. Safe from any thread."""
         # an aborted host cannot be reused
         machine, self.machine = self.machine, self.services.host()
-        self.at_tool.abort()
+        self.commands.abort()
         machine.abort()
         for pending in (self._registration, self._user_value):
             if pending is not None:
@@ -445,7 +447,7 @@ class ClusterInfo:
     def _ask_plane(self) -> None:
         plane = self.services.plane
         self.described = None
-        self.plane_trouble = None
+        self.aws_error = None
         if plane is None:
             return
         try:
@@ -456,10 +458,10 @@ class ClusterInfo:
             elif self.cluster_id:
                 self.described = plane.describe(self.cluster_id)
         except ApproverError as error:
-            self.plane_trouble = error
+            self.aws_error = error
         if self.described and not AWS_ID.fullmatch(self.described.cluster_id):
             message = say("The control plane returned the ID {cluster}.")
-            self.plane_trouble = RefusedError(
+            self.aws_error = RefusedError(
                 say("Invalid cluster ID"),
                 message.format(cluster=self.described.cluster_id),
                 say(
@@ -481,13 +483,13 @@ class ClusterInfo:
     def _ask_tool(self) -> None:
         """Query cloudhsm-cli, storing an error if a different cluster responds."""
         try:
-            self._tool_info = self.at_tool.look()
+            self._tool_info = self.commands.query()
         except JournalError:
             raise
         except ApproverError as error:
             self._tool_error = error
             return
-        self._tool_error = self._tool_info.trouble
+        self._tool_error = self._tool_info.error
         if self.services.recognition is None or self._tool_info.cluster_state is None:
             return
         state = self._tool_info.cluster_state
@@ -513,14 +515,14 @@ class ClusterInfo:
     def _note_id_change(self) -> None:
         if self.services.recognition and (change := self.services.recognition.take_id_change()):
             self.id_change = change
-            self.said = (
+            self.notes = (
                 change.message,
                 *change.warnings(has_executor=self.services.has_executor),
             )
 
     @property
     def _is_unknown_id(self) -> bool:
-        error = self.plane_trouble
+        error = self.aws_error
         return (
             isinstance(error, HsmRefusedError) and error.code == ControlPlaneRefusal.NOT_FOUND
         )
@@ -533,7 +535,7 @@ class ClusterInfo:
         if identity.cluster_id:  # The connection's ID was refused, not the plan's.
             return
         self._id_question = question = id_question(
-            recognition.known_clusters.faces(),
+            recognition.known_clusters.all(),
             to_text(connection),
             replace(identity, cluster_id=self.cluster_id),
             exists=not self._is_unknown_id,
@@ -547,12 +549,12 @@ class ClusterInfo:
         """Give the cluster with ``former_id`` the plan's ID, and return any warnings.
 
         This applies only to the cluster that the host reaches now. Raises the errors of
-        ``ClusterRecognition.change_id``. Call :meth:`look` afterwards.
+        ``ClusterRecognition.change_id``. Call :meth:`read_facts` afterwards.
         """
         recognition = self.services.recognition
         if recognition is None or not self.target.cluster_id:
             raise id_refusal(say("The plan has no cluster ID."))
-        former_cluster(recognition.known_clusters.faces(), former_id, self.cluster_id)
+        former_cluster(recognition.known_clusters.all(), former_id, self.cluster_id)
         state = self._reached_state()
         try:
             has_new_hsms = recognition.change_id(state, former_id, self.cluster_id)
@@ -562,7 +564,7 @@ class ClusterInfo:
         return (ONLY_USERS_COMPARED,) if has_new_hsms else ()
 
     def confirm_restore(self, former_id: str) -> bool:
-        """Apply ``ClusterRecognition.confirm_restore``. Call :meth:`look` afterwards."""
+        """Apply ``ClusterRecognition.confirm_restore``. Call :meth:`read_facts` afterwards."""
         recognition = self.services.recognition
         is_restore = bool(
             recognition and recognition.confirm_restore(former_id, self.cluster_id)
@@ -571,7 +573,7 @@ class ClusterInfo:
         return is_restore
 
     def reached_hsms(self) -> frozenset[str]:
-        """Return the serial numbers of the host's cluster. Unlike :meth:`look`, record nothing.
+        """Return the serial numbers of the host's cluster, without recording anything.
 
         Raises RefusedError if it cannot be the plan's cluster.
         """
@@ -585,7 +587,7 @@ class ClusterInfo:
             raise id_refusal(detail.format(cluster=self.cluster_id))
         state = None
         with suppress(HsmUnreachableError):
-            state = self.at_tool.look().cluster_state
+            state = self.commands.query().cluster_state
         if state is None or not state.users:
             raise id_refusal(say("cloudhsm-cli does not reach a cluster yet."))
         self._require_plausible({user.role for user in state.users})
@@ -611,10 +613,10 @@ class ClusterInfo:
         return tuple(
             entry
             for entry in entries
-            if entry.event in _CONTENT_ACTS or entry.text(CLUSTER) == self.cluster_id
+            if entry.event in _CONTENT_EVENTS or entry.text(CLUSTER) == self.cluster_id
         )
 
-    def record(self, act: JournalEvent | TaskEvent, **facts: Fact) -> None:
+    def record(self, event: JournalEvent | TaskEvent, **facts: Fact) -> None:
         """Record an action in the journal.
 
         The first action for a cluster is preceded by an entry that marks the start of its
@@ -628,18 +630,18 @@ class ClusterInfo:
         ):
             self.services.journal.record(
                 JournalEvent.SETUP_BEGUN,
-                target=str(self.target.words()),
+                target=str(self.target.label()),
                 folder=str(self.files.path),
             )
-        self.services.journal.record(act, **facts)
+        self.services.journal.record(event, **facts)
 
-    def cluster_pem(self, papers: ClusterCertificates) -> bytes | None:
+    def cluster_pem(self, certificates: ClusterCertificates) -> bytes | None:
         described = self.described
         if described is None:
-            return papers.cluster
+            return certificates.cluster
         if not described.is_initialised:
             return None  # ignore any certificate file
-        return described.certificates.get(CertificateRole.CLUSTER) or papers.cluster
+        return described.certificates.get(CertificateRole.CLUSTER) or certificates.cluster
 
     def _with_files(self, known: SetupFacts, files: FolderContents) -> SetupFacts:
         certs = files.certificates
@@ -690,7 +692,7 @@ class ClusterInfo:
         on_host = self._at_host
         path = self.machine.certificate_path
         if isinstance(on_host, ApproverError):
-            return HostState(trouble=on_host, path=path)
+            return HostState(error=on_host, path=path)
         if not self._was_at_host:
             return None
         if on_host is None:
@@ -704,7 +706,7 @@ class ClusterInfo:
 
     def _roster(self) -> Roster:
         try:
-            return self.services.keeper.load()
+            return self.services.roster_file.load()
         except ApproverError:
             return Roster()  # the Team page reports the error
 
@@ -714,7 +716,7 @@ class ClusterInfo:
         journal = self.services.journal
         short = KeyName(key.reference).short
         cluster = self.services.recognition.known_cluster if self.services.recognition else None
-        names = {self.cluster_id, *(cluster.idents if cluster else ())}
+        names = {self.cluster_id, *(cluster.journal_ids if cluster else ())}
         for digest in facts.rehearsal_digests(entries):
             about = facts.of_cluster(journal.find(sha256=digest), names)
             for fixed in facts.signing_ceremonies(about, short):
@@ -739,7 +741,7 @@ def checked_key(entries: Iterable[Entry], config: NewKeyConfig | None) -> KnownK
     for entry in entries:
         if entry.event == task_event(Task.KEY_MAKING, TaskOutcome.BEGUN):
             requested = entry.text("label")
-        if entry.event not in KEY_ACTS:
+        if entry.event not in KEY_EVENTS:
             continue
         is_generated = entry.event == task_event(Task.KEY_MAKING, TaskOutcome.DONE)
         labels = entry.text("label"), requested if is_generated else ""
@@ -810,11 +812,11 @@ def require_typed(known: ClusterInfo, typed: str) -> None:
     require_id(known.cluster_id, typed, say("This action applies to {cluster}."))
 
 
-def require_id(cluster_id: str, typed: str, words: Sentence) -> None:
+def require_id(cluster_id: str, typed: str, message: Sentence) -> None:
     if not cluster_id or typed.strip() != cluster_id:
         raise RefusedError(
             say("The ID does not match"),
-            words.format(cluster=cluster_id),
+            message.format(cluster=cluster_id),
             say("Type the cluster ID exactly, or leave the cluster unchanged."),
         )
 

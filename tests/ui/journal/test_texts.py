@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING
 import pytest
 
 import approver_gui
-from approver_gui.flows.evidence.journal_terms import act_sentence, search_words
+from approver_gui.flows.evidence.journal_terms import event_sentence, search_words
 from approver_gui.journal import (
     EntryMatcher,
     JournalEvent,
@@ -27,7 +27,7 @@ from approver_gui.journal import (
 )
 from approver_gui.journal.entry import line_of, with_hash
 from approver_gui.text import to_pgp_words, utc
-from approver_gui.ui.journal.words import LABELS, act_words, entry_words, fact_words
+from approver_gui.ui.journal.texts import LABELS, entry_text, event_text, facts_text
 
 if TYPE_CHECKING:
     from approver_gui.journal import Fact
@@ -37,7 +37,7 @@ FLOWS = Path(approver_gui.__file__).parent / "flows"
 
 def test_every_journal_event_has_a_description():
     ends = {task_event(task, end): (task, end) for task in Task for end in TaskOutcome}
-    assert [event for event in (*JournalEvent, *ends) if act_sentence(event) is None] == []
+    assert [event for event in (*JournalEvent, *ends) if event_sentence(event) is None] == []
     assert {event: task_of(event) for event in ends} == ends
 
 
@@ -62,7 +62,7 @@ def test_stored_event_values_match_their_enum_names():
 
 
 @pytest.mark.parametrize(
-    ("act", "words"),
+    ("event", "message"),
     [
         ("activation_begun", "activating a cluster"),
         ("activation_done", "activating a cluster: done"),
@@ -72,8 +72,8 @@ def test_stored_event_values_match_their_enum_names():
         ("something_begun", "something begun"),
     ],
 )
-def test_known_event_is_described_and_unknown_one_shows_its_name(act, words):
-    assert act_words(act) == words
+def test_known_event_is_described_and_unknown_one_shows_its_name(event, message):
+    assert event_text(event) == message
 
 
 FACTS: dict[str, Fact] = {
@@ -92,13 +92,13 @@ FACTS: dict[str, Fact] = {
 
 
 def test_facts_are_formatted_inline_or_per_line_with_important_ones_first():
-    assert fact_words(FACTS) == (
+    assert facts_text(FACTS) == (
         "why Wrong passphrase, service key-usage, issued 2026-03-14 12:00:00 UTC, key user1,"
         " file a.json, number 3, already existed yes, verdict Warning,"
         " digests abab abab... cdcd cdcd..., findings T6 Warning"
     )
     entry = with_hash(7, datetime(2026, 3, 14, tzinfo=UTC), "token_signed", FACTS, "00" * 32)
-    lines = entry_words(entry).split("\n")
+    lines = entry_text(entry).split("\n")
     assert lines[0] == "2026-03-14 00:00:00 UTC \u00b7 token signed"
     at = lines.index(f"digests: {'ab' * 32}")
     assert lines[at + 1].strip().split(" \u00b7 ")[:2] == list(to_pgp_words(b"\xab" * 2))
@@ -107,7 +107,7 @@ def test_facts_are_formatted_inline_or_per_line_with_important_ones_first():
 
 @pytest.mark.usefixtures("german", "berlin")
 def test_fact_details_are_translated_to_german():
-    text = fact_words(FACTS)
+    text = facts_text(FACTS)
     assert text.startswith(
         "warum Falsche Passphrase, Dienst key-usage, ausgestellt 2026-03-14 13:00:00 CET"
         " (12:00 UTC),"

@@ -24,11 +24,11 @@ from approver_gui.flows.ceremony.model import DeadlineSource
 from approver_gui.flows.ceremony.operations.kinds import KeyKind
 from approver_gui.flows.setup.facts import KnownKey
 from approver_gui.flows.setup.login import Login
-from approver_gui.flows.setup.registration import (
-    approvals_of,
+from approver_gui.flows.setup.signed_steps import (
     begin_first_signature,
     pick_registration_files,
     read,
+    signed_files_of,
     verified_pair,
 )
 from approver_gui.hsm import requests
@@ -211,8 +211,8 @@ def test_approval_files_are_recognised_as_modified_copies_of_the_original_token(
     original = a_file()
     signed = approved(original, "user1")
     files = (("token.json", original), ("one.json", signed), ("key.pem", b"no token"))
-    assert approvals_of(original, files) == (("one.json", signed),)
-    assert approvals_of(signed, (("one.json", original),)) == (("one.json", original),)
+    assert signed_files_of(original, files) == (("one.json", signed),)
+    assert signed_files_of(signed, (("one.json", original),)) == (("one.json", original),)
 
 
 def test_matching_signature_and_key_files_are_found_among_other_files():
@@ -281,7 +281,7 @@ def test_registered_key_is_confirmed_and_its_proof_of_possession_is_stored(
     assert member.proven_at == env.clock()
     assert member.user_id == "crypto-user/user1"
     assert (registered.cautions, begun.is_over) == ((), True)
-    assert "registration_done" in env.acts()
+    assert "registration_done" in env.event_names()
 
 
 def test_registration_deadline_has_a_fallback_if_tokens_cannot_be_listed(env):
@@ -300,21 +300,24 @@ def test_registration_deadline_has_a_fallback_if_tokens_cannot_be_listed(env):
 
 
 def assert_held(env, name, key, holder):
-    sent, roster = env.asked_for(requests.RegisterQuorumKey), env.keeper.load()
+    sent, roster = env.asked_for(requests.RegisterQuorumKey), env.roster_store.load()
     begun = env.founding.begin_registration(login(name))
     assert f"belongs to {holder}," in str(begun.doubts(key_of(key).public))
     with pytest.raises(RefusedError, match="used before"):
         finish(begun, key)
     begun.cancel()
-    assert (env.asked_for(requests.RegisterQuorumKey), env.keeper.load()) == (sent, roster)
+    assert (env.asked_for(requests.RegisterQuorumKey), env.roster_store.load()) == (
+        sent,
+        roster,
+    )
 
 
 def test_key_serves_both_roles_unless_they_are_different_persons(env):
     again(env)
     members = (env.member("user1"), RosterUser("officer1", "admin"))
-    env.keeper.save(Roster(tuple(replace(it, person=it.username) for it in members)))
+    env.roster_store.save(Roster(tuple(replace(it, person=it.username) for it in members)))
     assert_held(env, "officer1", "user1", "crypto-user/user1")
-    env.keeper.save(Roster(members))
+    env.roster_store.save(Roster(members))
     registered = finish(env.founding.begin_registration(login("officer1")), "user1")
     assert "separate quorums" in str(*registered.cautions)
     assert env.member("officer1").key == env.member("user1").key
@@ -333,8 +336,8 @@ def test_current_key_can_be_registered_again_but_a_replaced_key_cannot(env):
 @pytest.mark.parametrize("newcomer", ["user1", "officer1"])
 def test_leavers_key_is_refused_under_any_user_name(env, newcomer):
     again(env)
-    env.keeper.load()
-    env.keeper.save(Roster())
+    env.roster_store.load()
+    env.roster_store.save(Roster())
     assert_held(env, newcomer, "user1", "crypto-user/user1")
 
 
@@ -371,7 +374,7 @@ def test_invalid_reply_is_refused_before_anything_is_sent(env, begun):
 def test_cancelled_or_expired_registration_is_not_sent(env, begun):
     begun.cancel()
     begun.cancel()
-    assert env.acts().count("registration_cancelled") == 1
+    assert env.event_names().count("registration_cancelled") == 1
     assert not env.cluster.state.tokens
     late = env.founding.begin_registration(login("user1"))
     env.pass_time(600)
@@ -394,12 +397,12 @@ def test_refused_registration_leaves_roster_unchanged(env, error):
     assert env.member("user1") is None
     env.faults.clear()
     again(env)
-    kept = env.keeper.load()
+    stored_roster = env.roster_store.load()
     env.faults |= faults
     with pytest.raises(type(error)):
         again(env, key="another")
-    assert env.keeper.load() == kept
-    assert env.acts()[-1] == "registration_refused"
+    assert env.roster_store.load() == stored_roster
+    assert env.event_names()[-1] == "registration_refused"
 
 
 def test_registration_with_unknown_outcome_keeps_key_in_roster(env):
@@ -410,7 +413,7 @@ def test_registration_with_unknown_outcome_keeps_key_in_roster(env):
     env.faults[requests.RegisterQuorumKey] = fail_after(unknown_outcome())
     with pytest.raises(HsmOutcomeUnknownError):
         again(env)
-    assert env.acts()[-1] == "registration_unknown"
+    assert env.event_names()[-1] == "registration_unknown"
     assert env.users()["user1"].quorum
     member = env.member("user1")
     assert (member.key, member.proven_at) == (key_of("user1").public, env.clock())
@@ -469,7 +472,7 @@ def test_registration_is_not_sent_if_the_journal_or_roster_cannot_be_written(env
         with pytest.raises(JournalError):
             again(env)
     env.journal.fails_at = ()
-    lock = env.keeper.path.with_name(f"{env.keeper.path.name}.lock")
+    lock = env.roster_store.path.with_name(f"{env.roster_store.path.name}.lock")
     lock.unlink(missing_ok=True)
     lock.mkdir()
     with pytest.raises(FileAccessError):
@@ -526,8 +529,8 @@ def test_user_quorum_value_is_set_with_two_approvals(quorum_env, change, tmp_pat
     assert quorum_env.values() == {"user": 2, "quorum": 2}
     assert change.is_over
     done = quorum_env.founding.set_quorum_values(login("admin"), 2)
-    assert done.next_words is None
-    assert "Nothing was changed" in str(done.words)
+    assert done.next_step_message is None
+    assert "Nothing was changed" in str(done.message)
     with pytest.raises(RefusedError, match="already set"):
         quorum_env.founding.begin_user_value(login("admin"), 2)
 
@@ -627,7 +630,7 @@ def test_first_signature_needs_the_approvals_required_by_key(
     assert not begun.add([("one.json", approved(token, "user1"))])
     assert begun.add([("two.json", approved(token, "user2"))])
     assert "signature" in str(begun.finish()).lower()
-    assert coordinator.acts().count("execution_done") == 1
+    assert coordinator.event_names().count("execution_done") == 1
 
 
 def test_first_signature_is_made_immediately_if_the_key_needs_no_approvals(

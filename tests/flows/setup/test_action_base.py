@@ -8,7 +8,7 @@ import pytest
 from approver_gui.cluster.certificates import ClusterCertificates, RootOwner
 from approver_gui.cluster.port import BEFORE, CertificateRole
 from approver_gui.errors import CertificateError, FileAccessError
-from approver_gui.flows.setup.cluster_info import CONFIG_FILE, ClusterFolder
+from approver_gui.flows.setup.action_base import CONFIG_FILE, ClusterFolder
 from approver_gui.flows.setup.config import ClusterConfig
 from tests.cluster.authority_harness import a_request
 from tests.flows.setup.harness import suggestion
@@ -52,9 +52,9 @@ def test_storing_a_certificate_skips_identical_data_and_backs_up_a_replaced_file
     assert folder.put(place, issuer())
     assert not folder.put(place, issuer())
     assert folder.put(place, issuer("Another"))
-    kept = [path for path in folder.path.iterdir() if path != place]
-    assert [path.read_bytes() for path in kept] == [issuer()]
-    assert kept[0].name == "customerCA.replaced-20260314T120000Z.crt"
+    stored = [path for path in folder.path.iterdir() if path != place]
+    assert [path.read_bytes() for path in stored] == [issuer()]
+    assert stored[0].name == "customerCA.replaced-20260314T120000Z.crt"
     assert place.read_bytes() == issuer("Another")
     assert (
         folder.read_certificates() == ClusterCertificates()

@@ -24,7 +24,7 @@ from approver_gui.keys.roster import RosterUser
 from approver_gui.keys.signers import (
     attributed_to_signer,
     unverified_cause,
-    unverified_words,
+    unverified_message,
     votes,
 )
 from approver_gui.parsing.file_types import contains_private_key, identify_file, is_certificate
@@ -45,9 +45,9 @@ from approver_gui.tokens.codec import Token, parse
 from approver_gui.tokens.documents import envelope_kind
 from approver_gui.tokens.rejection import RejectionFile
 from approver_gui.tokens.request_file import ReviewRequest
-from approver_gui.tokens.sheet import OperationRequest, SignedOperationRequest
+from approver_gui.tokens.sheet import OperationRequest, SheetFile
 
-HandedInSheet = tuple[str, SignedOperationRequest]
+HandedInSheet = tuple[str, SheetFile]
 HandedInRejection = tuple[str, RejectionFile]
 _MAX_SIGNATURE_TEXT = 2048
 _SIGNATURE_TEXT = re.compile(rb"(?![0-9A-Fa-f]{64})[A-Za-z0-9+/]{64}")  # not a hex digest
@@ -78,7 +78,7 @@ def sort_returned(
         match content := file.content:
             case RejectionFile():
                 rejections.append((file.name, content))
-            case SignedOperationRequest():
+            case SheetFile():
                 sheets.append((file.name, content))
             case LooseSignatures() | MisplacedKey() | Unreadable():
                 tokens.append((file.name, _as_token(file)))
@@ -168,13 +168,13 @@ def without_rejections(
 
 def count_returned(
     token: ServiceToken,
-    own: SignedOperationRequest | None,
+    own: SheetFile | None,
     handed_in: Iterable[HandedInSheet],
     rejections: Iterable[HandedInRejection],
     members: Sequence[RosterUser],
     *,
     requests: Sequence[ReviewRequest] = (),
-) -> tuple[SignedOperationRequest | None, SheetCount]:
+) -> tuple[SheetFile | None, SheetCount]:
     """Return the sheet with its verified signatures, and a ``SheetCount``.
 
     The ``SheetCount`` lists who signed the sheet, and contains the findings for the submitted
@@ -194,10 +194,10 @@ def count_returned(
 
 
 def count_sheets(
-    own: SignedOperationRequest,
+    own: SheetFile,
     handed_in: Iterable[HandedInSheet],
     members: Sequence[RosterUser],
-) -> tuple[SignedOperationRequest, SheetCount]:
+) -> tuple[SheetFile, SheetCount]:
     """Return the sheet with all verified signatures, and the count of its signers."""
     names: set[str] = set()
     misled: set[str] = set()
@@ -240,9 +240,7 @@ def _own_sheet_findings(
 
 
 @lru_cache(maxsize=1024)
-def _signers(
-    file: SignedOperationRequest, members: tuple[RosterUser, ...]
-) -> tuple[tuple[str, ...], int]:
+def _signers(file: SheetFile, members: tuple[RosterUser, ...]) -> tuple[tuple[str, ...], int]:
     """Return the users who signed a sheet, and the number of untrusted signatures.
 
     The result is cached, because all sheets are recounted whenever a file is submitted.
@@ -281,7 +279,7 @@ def rejection_findings(
     handed_in: Iterable[HandedInRejection],
     members: Sequence[RosterUser],
     requests: Sequence[ReviewRequest] = (),
-    own: SignedOperationRequest | None = None,
+    own: SheetFile | None = None,
 ) -> Iterator[FileFinding]:
     """Yield a finding for each rejection submitted for a token.
 
@@ -309,7 +307,7 @@ def rejection_findings(
                 message = say("{name} rejected the request for this operation: {reason}")
             message = message.format(name=signer, reason=rejection.reason)
         else:
-            message = unverified_words(rejection_file, unverified_cause(members))
+            message = unverified_message(rejection_file, unverified_cause(members))
         yield FileFinding("M28" if signer else "M29", Verdict.DOUBT, message, file, signer)
 
 

@@ -5,7 +5,7 @@ import re
 from collections.abc import Mapping
 from datetime import datetime
 
-from approver_gui.flows.evidence.journal_terms import LABELS, VALUES, VERDICTS, act_sentence
+from approver_gui.flows.evidence.journal_terms import LABELS, VALUES, VERDICTS, event_sentence
 from approver_gui.journal import Entry, Fact, JournalSummary
 from approver_gui.payloads.history.comparing import fact_name
 from approver_gui.text import SHOWN_WORDS, local_time, to_pgp_words
@@ -68,12 +68,12 @@ _DIGEST_DIGITS = 64
 _DOT = " \u00b7 "
 
 
-def act_words(act: str) -> str:
-    known = act_sentence(act)
-    return translate(known) if known else act.replace("_", " ")
+def event_text(event: str) -> str:
+    known = event_sentence(event)
+    return translate(known) if known else event.replace("_", " ")
 
 
-def fact_words(facts: Mapping[str, Fact], separator: str = " ") -> str:
+def facts_text(facts: Mapping[str, Fact], separator: str = " ") -> str:
     """Format an entry's facts on one line, with digests shortened."""
     return ", ".join(
         f"{label_of(name)}{separator}{' '.join(map(_short, values_of(name, fact)))}"
@@ -81,9 +81,9 @@ def fact_words(facts: Mapping[str, Fact], separator: str = " ") -> str:
     )
 
 
-def entry_words(entry: Entry) -> str:
+def entry_text(entry: Entry) -> str:
     """Format an entry with one fact per line and comparison words for its digests."""
-    lines = [f"{local_time(entry.at)}{_DOT}{act_words(entry.event)}"]
+    lines = [f"{local_time(entry.at)}{_DOT}{event_text(entry.event)}"]
     for name, fact in _in_order(entry.facts):
         for value in values_of(name, fact):
             lines.append(f"{label_of(name)}: {value}")
@@ -114,11 +114,11 @@ def _short(value: str) -> str:
 # --- Hash chain ---
 
 
-def chain_words(found: JournalSummary) -> str:
+def chain_message(found: JournalSummary) -> str:
     if found.breaks:
         first = found.breaks[0]
         broken = tr("The hash chain is broken at line {line}: {words}")
-        return broken.format(line=first.line, words=translate(first.words))
+        return broken.format(line=first.line, words=translate(first.message))
     lines = [tr("Journal verified: {count} entries.").format(count=found.count)]
     if found.last_seal:
         seal = bytes.fromhex(found.last_seal)
@@ -136,7 +136,7 @@ def chain_words(found: JournalSummary) -> str:
     return "\n".join(lines)
 
 
-def noted_words(entry: Entry | None) -> str:
+def noted_text(entry: Entry | None) -> str:
     """Describe what a saved seal proves about a journal with an intact hash chain.
 
     ``entry`` is the entry with that seal, or None if there is none.

@@ -50,16 +50,16 @@ from approver_gui.flows.exchange.parsed_files import (
     ParsedFile,
     Unreadable,
 )
-from approver_gui.flows.exchange.returned import signature_damage
+from approver_gui.flows.exchange.reply_checks import signature_damage
 from approver_gui.journal import JournalEvent
 from approver_gui.keys.roster import Roster
-from approver_gui.keys.signers import attributed_to_signer, unverified_cause, unverified_words
+from approver_gui.keys.signers import attributed_to_signer, unverified_cause, unverified_message
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.token_file import ServiceToken
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.approval_count import PRIVATE_KEY_ADVICE, ApprovalCount
 from approver_gui.tokens.documents import EnvelopeKind, envelope_kind, read_document
-from approver_gui.tokens.file_matching import is_token_like, token_of
+from approver_gui.tokens.file_matching import is_token_like, matching_token
 from approver_gui.tokens.operation_file import dump
 from approver_gui.tokens.rejection import RejectionFile, is_named_like_rejection
 from approver_gui.tokens.request_file import ReviewRequest
@@ -104,7 +104,7 @@ class FileNotice(NamedTuple):
 
     file: ReturnedFile
     verdict: Verdict
-    words: Sentence
+    message: Sentence
 
 
 @dataclass(frozen=True, slots=True)
@@ -308,7 +308,7 @@ class _FileRouter:
         """Report a rejection that has no active ceremony, unless it is merely found again."""
         members = self._roster.members
         if outcome is RejectionOutcome.UNVERIFIED:
-            self._warn(file, unverified_words(rejection, unverified_cause(members)))
+            self._warn(file, unverified_message(rejection, unverified_cause(members)))
         elif outcome is not RejectionOutcome.KNOWN or not file.is_found:
             facts = (attributed_to_signer(rejection, members) or rejection).rejection
             message = say("{name} rejected an earlier token or request: {reason}")
@@ -375,7 +375,7 @@ def _ceremony_by_token(
         digest = content.digest if isinstance(content, ServiceToken) and len(live) > 1 else None
         return next((ceremony for ceremony in live if ceremony.token.digest == digest), None)
     target_first = sorted(live, key=lambda ceremony: ceremony is not target)
-    token = token_of([ceremony.token for ceremony in target_first], file.name, file.data)
+    token = matching_token([ceremony.token for ceremony in target_first], file.name, file.data)
     return next((ceremony for ceremony in target_first if ceremony.token is token), None)
 
 
