@@ -6,5 +6,5 @@ contain checks E2 to E6.
 
 To add a request or check, edit ``hsm/executor_protocol.py``, ``serving`` or ``signing``, the
 client in ``hsm/executor_session.py`` and ``flows/ceremony/via_executor.py``, then
-``executor.md``.
+``hsm/PROTOCOL.md`` and, for a check, ``executor.md``.
 """

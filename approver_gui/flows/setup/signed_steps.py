@@ -250,8 +250,8 @@ class RegisteredKey:
 class Registration:
     """A key registration that is waiting for its signed file.
 
-    It is created by :func:`begin`. Its session stays open, and the token is valid only during
-    that session. Only ``abort`` may be called from another thread.
+    It is created by :func:`begin_registration`. Its session stays open, and the token is valid
+    only during that session. Only ``abort`` may be called from another thread.
     """
 
     def __init__(

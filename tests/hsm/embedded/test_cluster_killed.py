@@ -24,7 +24,7 @@ KILLS = 200
 USUALLY = 20
 """The number of kills when the random seed is fixed."""
 LONGEST_S = 0.1
-KEPT_USERS = 2
+REMAINING_USERS = 2
 """The number of users that each process keeps. Without a limit, the cluster could fill up."""
 
 
@@ -54,7 +54,7 @@ def work(point):
         admin.ask(r.GenerateToken(Service.USER))
         name = f"u{os.getpid()}_{number}"
         requests = [r.CreateUser(name, Role.CRYPTO_USER, password(name))]
-        if number >= KEPT_USERS:
+        if number >= REMAINING_USERS:
             requests.append(r.DeleteUser(name, Role.CRYPTO_USER))
         for request in requests:
             report(f"will {name}")

@@ -28,7 +28,7 @@ if TYPE_CHECKING:
     from approver_gui.flows.ceremony.operations.changed_files import Origins
     from approver_gui.flows.ceremony.page.unread_replies import UnreadEntries
 
-KEPT_CONTENTS = 8
+CACHED_CONTENTS = 8
 
 
 class CeremonyModel(QObject):
@@ -120,7 +120,7 @@ class DecodedContents(PagePart):
         """Return an operation's content, or None while it is decoded in the background."""
 
         def done(content: AttachedSheet | None) -> None:
-            self._contents = dict([*self._contents.items()][-KEPT_CONTENTS:])
+            self._contents = dict([*self._contents.items()][-CACHED_CONTENTS:])
             self._contents[item_id] = content
             self.decoded.emit()
 
