@@ -42,7 +42,7 @@ def test_a_plan_replaces_a_person_under_an_admin_quorum_and_a_policy(tmp_path):
     assert ended.code == ExitCode.DONE, ended.err
     steps = [row["step"] for row in json.loads(ended.out)["people"] if row["state"] == "done"]
     assert " ".join(steps) == "create register share policy unshare delete roster"
-    assert "WARNING: Key release-key" in ended.err
+    assert "WARNING: Key release-key" not in ended.err  # The reserve is unchanged.
     assert "Checked against the keys of user1" in ended.err
     assert "WARNING: This computer has not seen" not in ended.err
     assert "Nothing to do" in site.run().out

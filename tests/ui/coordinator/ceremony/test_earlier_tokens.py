@@ -201,7 +201,7 @@ def test_request_can_be_withdrawn_after_its_token_expires(env, count):
         assert isinstance(box, QMessageBox)
         text = f"{box.text()} {box.informativeText()}"
         next(it for it in box.buttons() if it.text() == "Withdraw").click()
-        assert "No token can be requested for it" in text
+        assert "will not be executed" in text
 
     first = env.stage.a_signing()
     second = replace(first, payload=replace(first.payload, name="other.json"))
