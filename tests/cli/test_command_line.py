@@ -273,8 +273,6 @@ def test_options_of_released_version_are_still_accepted():
     today = table_of(command_parser())
     today[""] |= table_of(window_parser())[""]
     assert released.keys() <= today.keys()
-    del released["roster policy change"]["--rejection"]  # A rejection always needs a reason.
-    released["sign"]["files"] = released["sign"].pop("file")  # It takes one or more.
     for command, taken_before in released.items():
         now = today[command]
         before = {option.rstrip("!") for option in taken_before}
