@@ -2,7 +2,8 @@
 """Add the facts that an earlier version's entry only implied.
 
 ``Journal.find``, ``find_latest_first`` and ``summary`` return upgraded entries, but select them
-by their stored facts. Verification, exports and the list of raw entries use the stored form.
+by their stored facts. Verification, exports, ``find_sealed`` and the list of raw entries use
+the stored form, so compare entries by their seals.
 
 A case belongs here if the entry alone determines the fact. If it depends on other entries or
 files, or if the fact is unknown, its reader handles it.

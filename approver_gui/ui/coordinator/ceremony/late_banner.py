@@ -67,7 +67,7 @@ class LateRejectionBanner(QWidget):
         self._drives = drives
         self._worker = Worker(self)  # A slow drive must not delay the session's steps.
         self._folders = RecentFolders(context.journal)
-        self._is_looking = False
+        self._is_scanning = False
         self._is_due = True
         self._silent = set[Path]()
         self._errors: dict[str, ApproverError] = {}  # by cause
@@ -78,7 +78,7 @@ class LateRejectionBanner(QWidget):
         vbox(self, self.panel, self.message_bar, margin=(24, 8, 24, 0))
         self.message_bar.shown_changed.connect(self._render)
         self._render()
-        self._polling = Timer(self, POLL_MS, self._poll)  # from the first look
+        self._polling = Timer(self, POLL_MS, self._poll)  # starts with the first scan
         Timer(self, _READ_ALL_MS, self.scan).start()
 
     def scan(self) -> None:
@@ -99,8 +99,8 @@ class LateRejectionBanner(QWidget):
             self.message_bar.add_error(error, cause=str(folder))
 
     def _poll(self) -> None:
-        if not self._is_looking:
-            self._is_looking, context = True, self._context
+        if not self._is_scanning:
+            self._is_scanning, context = True, self._context
             chosen = context.settings.hand_over_folder
             now = context.clock()
             roots = [Path(chosen)] if chosen else []
@@ -133,7 +133,7 @@ class LateRejectionBanner(QWidget):
         self._worker.run(job, partial(self._take, self._folders.errors()), self._fail)
 
     def _take(self, errors: dict[str, ApproverError], late: tuple[LateRejection, ...]) -> None:
-        self._is_looking, before = False, self._errors
+        self._is_scanning, before = False, self._errors
         self._errors = errors
         for cause in sorted(before.keys() ^ errors.keys()):
             self.message_bar.add_error(errors.get(cause), cause=cause)

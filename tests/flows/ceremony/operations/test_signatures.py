@@ -88,7 +88,7 @@ def test_killed_signing_leaves_stored_signature_or_unknown_outcome(tmp_path):
     killed = 0
     for run in killed_at_every_step(victim.sign, folder, prepare):
         stored = SignatureStore(signatures).waiting()
-        assert all(stored.forms() for stored in stored), run
+        assert all(signature.forms() for signature in stored), run
         events = [entry.event for entry in examine(journal).entries]
         is_stored = bool(stored) or out.exists()
         if victim.TOLD in run.acknowledged or JournalEvent.EXECUTION_DONE in events:
