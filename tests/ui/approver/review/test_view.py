@@ -140,9 +140,8 @@ def test_banner_lists_several_findings_with_their_ids(view):
     assert "name a b" in warning_text
     links = view.warning.findChildren(QPushButton)
     concerns = with_verdict(opened(token).findings, Verdict.DOUBT)
-    assert sorted(link.text() for link in links if link.isVisible()) == sorted(
-        finding.check_id for finding in concerns
-    )
+    shown = (link.text().removeprefix("Help: ") for link in links if link.isVisible())
+    assert sorted(shown) == sorted(finding.check_id for finding in concerns)
 
 
 def test_requester_and_time_are_shown_if_known(view):
