@@ -111,6 +111,8 @@ def test_unreadable_file_is_marked_and_other_files_continue(approver):
     assert isinstance(approver.page.state, NoToken)
     assert _shown(approver)[0] == "a.json: Unreadable"
     assert "a.json: " in visible_text(approver.page.message_bar)
+    row = approver.page.blank.requests.rows[-1]
+    assert (row.state.text(), row.open.text()) == ("Unreadable", "Open")
     approver.page.queue.chosen.emit(1)
     approver.settle()
     assert _current_file(approver) == "b.json"
