@@ -374,6 +374,7 @@ def test_status_exits_with_3_if_enough_accept_but_one_rejects(tmp_path, rejecter
     save_replies(Path(request), rejecter, make=rejection_of)
     ended = console.run(*status, "--watch", terminal.drive)
     assert (ended.code, ended.json["ready"]) == (REFUSED, False)
+    assert "must approve a new token" in ended.err
 
 
 def test_status_names_a_missing_roster_and_checks_the_rejection_again(tmp_path):

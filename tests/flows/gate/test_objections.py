@@ -112,6 +112,11 @@ def test_refusal_offers_a_reason_only_if_one_would_help(kind, hint):
     assert str(ObjectionError(objections).hint) == hint
 
 
+def test_refusal_does_not_advise_overriding_a_file_that_was_paid():
+    error = refusal([an_objection(Kind.SIGNED_FILE)], "", None)
+    assert "will be paid. If so, do not replace it. Otherwise, give a reason" in str(error.hint)
+
+
 def test_waiting_comes_before_a_reason():
     assert sorted(Kind, key=lambda kind: -REMEDY[kind]) == [*Kind]
 
