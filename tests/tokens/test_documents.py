@@ -14,6 +14,7 @@ from approver_gui.flows.exchange.places import ReplyPlaces
 from approver_gui.flows.exchange.rejection_reader import RejectionReader
 from approver_gui.flows.merging.input_files import MAX_FILES, InputFile, InputKind, read_inputs
 from approver_gui.flows.receipts import receipt_file
+from approver_gui.keys import roster
 from approver_gui.tokens import codec, operation_file
 from approver_gui.tokens.documents import (
     EnvelopeKind,
@@ -23,8 +24,10 @@ from approver_gui.tokens.documents import (
 )
 from approver_gui.tokens.file_matching import matching_token
 from tests.builders import a_file, a_service_token
+from tests.flows.cluster_harness import a_roster
 from tests.flows.evidence.receipt_builders import a_receipt, a_rejected_request, a_rejection
-from tests.tokens.policies import a_policy_token
+from tests.flows.people.rosters import EMPTY_POLICY, with_policy_step
+from tests.tokens.policies import a_policy_token, terms
 
 TOKEN = a_service_token()
 REJECTION = a_rejection(TOKEN.digest)
@@ -108,6 +111,13 @@ def test_envelope_kind_tells_the_other_files_from_a_rejection(resave):
         b'{"name": "settings"}': None,
     }
     assert {data: envelope_kind(resave(data.decode()).encode()) for data in kinds} == kinds
+
+
+def test_roster_is_not_taken_for_its_policy_change_and_hides_no_rejection():
+    data = roster.dump(with_policy_step(a_roster(), EMPTY_POLICY, terms()))
+    assert envelope_kind(data) is None
+    assert InputFile("roster.json", data).kind is InputKind.ROSTER
+    assert may_be_rejection(data + REJECTION.data)
 
 
 def test_too_many_large_files_are_refused_by_their_size(tmp_path):

@@ -22,6 +22,7 @@ from approver_gui.flows.ceremony.page.event_log import (
     new_events,
 )
 from approver_gui.flows.ceremony.page.importing import FileToImport, import_files
+from approver_gui.keys.roster import dump
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.token_file import MAX_FILE_BYTES
 from approver_gui.text import say
@@ -30,8 +31,10 @@ from approver_gui.ui.coordinator.ceremony.adding_files import (
     FileImporter,
 )
 from tests.builders import NOW, a_file, a_registration_token
-from tests.flows.cluster_harness import CoordinatorHarness, a_user_ref
+from tests.flows.cluster_harness import CoordinatorHarness, a_roster, a_user_ref
+from tests.flows.people.rosters import EMPTY_POLICY, with_policy_step
 from tests.hsm.approvers import approved
+from tests.tokens.policies import terms
 
 
 @pytest.fixture
@@ -120,6 +123,16 @@ def test_watched_files_are_checked_only_if_they_relate_to_an_active_token(coordi
     (cut_off,) = told(news[second.id])
     assert cut_off.startswith("cut off.json: This is not a token file.")
     assert coordinator.state.ceremony(second.id).tally.verdict is Verdict.DOUBT
+
+
+def test_roster_with_a_policy_change_is_a_warning_only_if_added_by_hand(coordinator):
+    ceremony = coordinator.request()
+    file = ("roster.json", dump(with_policy_step(a_roster(), EMPTY_POLICY, terms())))
+    news, _ = add(coordinator, ceremony.id, file, is_found=True)
+    assert (told(news[ceremony.id]), news[ceremony.id].strangers) == ([], ("roster.json",))
+    assert not coordinator.state.ceremony(ceremony.id).tally.findings
+    news, _ = add(coordinator, ceremony.id, file)
+    assert "roster.json: This is not a token file." in told(news[ceremony.id])[0]
 
 
 class ImportRecorder:
