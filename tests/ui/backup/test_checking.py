@@ -6,6 +6,7 @@ from pathlib import Path
 import pytest
 from PySide6.QtWidgets import QAbstractButton, QLineEdit
 
+from approver_gui.flows.backup.checking import list_contents
 from approver_gui.journal import JournalEvent
 from approver_gui.keys.sealed import new_recovery_code
 from approver_gui.keys.store import Protection
@@ -143,14 +144,21 @@ def test_damaged_or_missing_key_file_is_reported(backed_up, spoil, title, proble
     assert (heading(user), problem in user.text) == (title, True)
 
 
-def test_key_with_its_own_code_is_tested_with_the_records(stage, backed_up):
+@pytest.mark.parametrize("name", ["user1.key-backup.json", "user1.backup", "user1"])
+def test_key_with_its_own_code_is_tested_with_the_records(stage, backed_up, name):
     user, code, folder = backed_up
-    (path := folder / "user1.key-backup.json").unlink()
-    own_code = stage.context.manager.back_up("user1", secret(), path)
+    (folder / "user1.key-backup.json").unlink()
+    own_code = stage.context.manager.back_up("user1", secret(), folder / name)
     user.choose_from_menu("Test backup")
     user.type("Recovery code for key", own_code.reveal().decode())
     run_test(user, code)
     assert heading(user) == PASSED
+
+
+def test_ca_backup_is_found_by_its_content_unless_it_is_hidden(released):
+    (released / "ours.ca-backup.json").rename(released / "ours.backup")
+    (released / "ann.key-backup.json").rename(released / ".ann.key-backup.json.tmp")
+    assert [(key.name, key.is_ca) for key in list_contents(released).keys] == [("ours", True)]
 
 
 def test_folder_without_a_backup_cannot_be_tested(stage):
