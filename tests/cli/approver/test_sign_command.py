@@ -65,6 +65,16 @@ def test_expired_token_gets_advice_unless_a_reason_is_given(sign):
     assert (ended.code, ended.err) == (DONE, "")
 
 
+@pytest.mark.parametrize(
+    ("file", "option"), [("sample", "--acknowledge"), ("edited", "--overrule")]
+)
+def test_option_to_sign_anyway_is_named_only_until_it_has_a_reason(sign, file, option):
+    assert f"To sign anyway, use {option}" in sign(option, "x", file=file).out
+    ended = sign(option, "a drill", file=file)
+    assert (ended.code, "Problems found:" in ended.out) == (DONE, True)
+    assert "To sign anyway" not in ended.out
+
+
 def test_journal_records_the_computers_interfaces(sign, keyed_console):
     assert sign().code == DONE
     entries = keyed_console.run("journal", "show", "--json").json["entries"]
