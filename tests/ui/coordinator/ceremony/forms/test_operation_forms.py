@@ -4,6 +4,7 @@
 from dataclasses import replace
 
 import pytest
+from PySide6.QtWidgets import QLabel
 
 from approver_gui.flows.ceremony.operations.admin import (
     ChangePasswordOperation,
@@ -34,6 +35,10 @@ def admin_ui(coordinator_ui) -> OperationPageDriver:
     """Provide the page for ``admin``, with quorum values of 2."""
     coordinator_ui.harness.raise_m()
     return OperationPageDriver(coordinator_ui, "admin")
+
+
+def mentions_review(form) -> bool:
+    return any(it.isVisible() and "review" in it.text() for it in form.findChildren(QLabel))
 
 
 def test_share_and_unshare_forms_list_only_the_applicable_users(operation_ui, coordinator_ui):
@@ -183,6 +188,7 @@ def test_quorum_value_that_locks_out_admins_cannot_be_requested(admin_ui):
         page.password.user.current_value() is None
     )  # No one's password is replaced by default.
     page.password.user.setCurrentText("user2 (crypto-user)")
+    assert mentions_review(page.password)
     type_twice(page.password.typed)
     admin_ui.ask()
     assert isinstance(admin_ui.asked_for, ChangePasswordOperation)
@@ -193,6 +199,7 @@ def test_crypto_user_changes_own_password_without_approvals(operation_ui, coordi
     page = operation_ui.page
     page.choose(page.password)
     assert texts(page.password.user) == ["user1 (crypto-user)"]
+    assert not mentions_review(page.password)
     type_twice(page.password.typed)
     assert page.ask.text() == "Change the password of user1 (crypto-user) now"
     operation_ui.ask()
