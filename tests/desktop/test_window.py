@@ -178,3 +178,24 @@ def test_large_text_is_read_and_an_unknown_setting_is_empty(desktop):
         "print([read('text-scaling-factor'), read('unknown')])"
     )
     assert desktop.run(sys.executable, "-c", script) == "['1.25', '']\n"
+
+
+_GROW_WHILE_OPENING = """from PySide6.QtCore import QEventLoop
+from PySide6.QtWidgets import QApplication, QLineEdit
+from approver_gui.ui.controls.dialogs import TaskDialog
+application = QApplication([])
+dialog = TaskDialog("Question", "Go", None)
+dialog.open()
+first = dialog.height()
+for _ in range(8):
+    dialog.field("Name", QLineEdit())
+for _ in range(8):
+    application.sendPostedEvents()
+print(dialog.height() - first)
+while dialog.height() == first:
+    application.processEvents(QEventLoop.ProcessEventsFlag.WaitForMoreEvents)"""
+
+
+def test_dialog_grows_only_after_it_is_on_the_screen(desktop):
+    """An earlier resize races with a window manager, and can hide the title bar."""
+    assert desktop.run(sys.executable, "-c", _GROW_WHILE_OPENING) == "0\n"
