@@ -5,7 +5,7 @@ from collections import Counter
 
 from PySide6.QtGui import QImage
 
-COLOURS = 40
+COLOURS = 48
 
 
 def with_small_palette(image: QImage) -> QImage:

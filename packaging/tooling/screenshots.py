@@ -79,15 +79,16 @@ GUIDE_HEIGHTS = {
     "new-key": 0,
     "inbox": 720,
     "review": 690,
+    "batch": 580,
     "confirmation": 650,
     "receipt": 520,
     "operation": 720,
     "request": 600,
-    "ceremony": 750,
+    "ceremony": 720,
     "executed": 600,
     "issue-certificate": 0,
-    "certificates": 640,
-    "plan": 700,
+    "certificates": 670,
+    "plan": 790,
     "progress": 760,
 }
 """The screens that the guides show, each with its window's height. Dialogs keep their size."""
@@ -200,6 +201,18 @@ def _open_approver(
     return window, controller
 
 
+def _open_new_home(
+    name: str, session: ClusterPracticeSession, settings: Settings
+) -> tuple[MainWindow, ApproverController]:
+    """Open an approver's window that has the practice key, but no records."""
+    places = AppFolders.under(session.folder / name)
+    journal = Journal(places.journal_file, _now)
+    context = ApproverContext(
+        places=places, settings=settings, store=session.user.store, journal=journal, clock=_now
+    )
+    return _open_approver(context, journal)
+
+
 def show_welcome(camera: Camera, folder: Path, settings: Settings) -> None:
     """Show the welcome page, a token that contradicts its metadata, and a new key."""
     places = AppFolders.under(folder / "newcomer")
@@ -239,12 +252,7 @@ def show_bare_token(
     camera: Camera, session: ClusterPracticeSession, settings: Settings
 ) -> None:
     """Show a token without a sheet, then combine two signatures made as OpenSSL makes them."""
-    places = AppFolders.under(session.folder / "plain")
-    journal = Journal(places.journal_file, _now)
-    context = ApproverContext(
-        places=places, settings=settings, store=session.user.store, journal=journal, clock=_now
-    )
-    window, controller = _open_approver(context, journal)
+    window, controller = _open_new_home("plain", session, settings)
     (folder := session.folder / "mail").mkdir()
     (token := folder / "token.json").write_bytes(simulated_token(0x220D, _now()))
     (digest,) = digests(parse(token.read_bytes()))
@@ -260,6 +268,31 @@ def show_bare_token(
     page.add_files([token, *sorted(folder.glob("*.sig")), *sorted(folder.glob("*.pub"))])
     camera.driver.wait(page.save.isEnabled, "the combined signatures")
     camera.take("combine", window)
+    dispose(window)
+
+
+def show_batch(camera: Camera, session: ClusterPracticeSession, settings: Settings) -> None:
+    """Show three requests that were sent together, after the first has been opened."""
+    window, controller = _open_new_home("invoices", session, settings)
+    now = _now().replace(microsecond=0)
+    (folder := session.folder / "batch").mkdir()
+    for number in (1, 2, 3):
+        name = f"invoice-{number}.csv"
+        request = write_operation(
+            session.folder, name, supplier_payment(number), now, REQUESTER
+        )
+        for path in request.parent.iterdir():
+            path.rename(folder / path.name)
+    window.open_files([folder])
+    page = controller.approve
+    camera.driver.wait(lambda: page.batch, "the batch")
+    camera.driver.settle(window)
+    page.batch_steps.view.open.click()
+    camera.driver.wait(page.review.isVisible, "the first file")
+    camera.driver.settle(window)
+    page.queue.back.click()
+    camera.driver.wait(page.batch_steps.view.isVisible, "the batch")
+    camera.take("batch", window)
     dispose(window)
 
 
@@ -395,13 +428,6 @@ class CeremonyTour:
         file = changed_salaries(_now().date())
         controller.select_page(TEAM)
         self.camera.take("team", self.coordinator)
-        write_ca_folder(ca_folder := self.session.folder / "example-root-ca", _now())
-        controller.select_page(CERTIFICATES)
-        controller.certificates.open_folder(ca_folder)
-        self._wait(lambda: controller.certificates.ca)
-        controller.certificates.issued.view.choose(0)
-        self.camera.take("certificates", self.coordinator)
-        self._show_certificate_form()
         payload = self.session.folder / file.name
         payload.write_bytes(file.data)
         controller.select_page(CEREMONY)
@@ -409,6 +435,13 @@ class CeremonyTour:
         controller.operation.take_files([payload])
         self.driver.settle(self.coordinator)
         self.camera.take("operation", self.coordinator)
+        write_ca_folder(ca_folder := self.session.folder / "example-root-ca", _now())
+        controller.select_page(CERTIFICATES)
+        controller.certificates.open_folder(ca_folder)
+        self._wait(lambda: controller.certificates.ca)
+        controller.certificates.issued.view.choose(0)
+        self.camera.take("certificates", self.coordinator)
+        self._show_certificate_form()
 
     def _show_certificate_form(self) -> None:
         write_csr(csr := self.session.folder / "portal.example.com.csr")
@@ -445,6 +478,7 @@ def show_ceremony(camera: Camera, folder: Path, settings: Settings) -> None:
         for _step in session.prepare():
             QApplication.processEvents()
         show_bare_token(camera, session, settings)
+        show_batch(camera, session, settings)
         tour = CeremonyTour(camera, session, settings)
         try:
             tour.review()
