@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Journeys of a release through the coordinator's window and the approvers' batch page."""
 
+import shutil
 from collections.abc import Iterator
 from hashlib import sha256
 
@@ -207,13 +208,17 @@ def test_renewed_tokens_have_new_words_and_need_one_tick(coordinator, people):
 
 
 @pytest.mark.long
-def test_both_pages_lead_to_each_files_words_if_the_counts_differ(coordinator, people):
+def test_both_pages_lead_to_each_files_words_if_the_counts_differ(
+    coordinator, people, tmp_path
+):
     request_tokens(coordinator)
     person = people[0]
     coordinator.copy_to(person.stage.drive)
-    for path in person.stage.drive.rglob(f"{coordinator.stage.state.live()[0].operation_id}-*"):
-        path.unlink()
-    person.stage.open_files(person.stage.drive)
+    # Use a copy, because the coordinator's window would write the missing token again.
+    missing = shutil.ignore_patterns(f"{coordinator.stage.state.live()[0].operation_id}-*")
+    person.stage.open_files(
+        shutil.copytree(person.stage.drive, tmp_path / "copy", ignore=missing)
+    )
     phrase = person.batch_view.words
     assert "for 2 files" in visible_text(phrase)
     assert phrase.words != coordinator.view.phrase.words
