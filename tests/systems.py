@@ -15,6 +15,11 @@ import pytest
 _IS_LINUX = sys.platform == "linux"
 _IS_WINE = sys.platform == "win32" and hasattr(ctypes.windll.ntdll, "wine_get_version")
 _LEFT_OUT = {"linux_only": not _IS_LINUX, "not_under_wine": _IS_WINE}
+
+if _IS_WINE:  # Wine 8 aborts in this function. Without it, ``shutil`` copies files by itself.
+    import _winapi
+
+    del _winapi.CopyFile2
 _WHOLE_MODULE = re.compile(
     r'^pytestmark = (?:\[[^]]*?)?pytest\.mark\.linux_only\(\s*"(.+?)",?\s*\)', re.M
 )
