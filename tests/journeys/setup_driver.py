@@ -145,7 +145,7 @@ class SetupJourney:
         """
         for _ in range(MOST_STOPS):
             match = self._stop(last)
-            yield match[0]
+            yield re.sub(r"(?s)\n.*\n", "\n", match[0])  # without the words of each token
             match = self._stop(last)
             if match.re.pattern == last:
                 return
