@@ -17,7 +17,6 @@ from approver_gui.errors import (
     ApproverError,
     FileAccessError,
     JournalError,
-    KeyStoreError,
     WrongPassphraseError,
 )
 from approver_gui.flows import user_files
@@ -26,7 +25,7 @@ from approver_gui.flows.approving.key_management import (
     MAX_KEY_FILE_BYTES,
     KeyBackupFile,
     KeyManager,
-    inspect_backup,
+    key_backups_among,
 )
 from approver_gui.flows.backup.archive import (
     OpenedBackup,
@@ -41,7 +40,6 @@ from approver_gui.flows.backup.status import BackupConfig
 from approver_gui.journal import Journal, JournalCheck, JournalEvent, Task
 from approver_gui.keys import records_cipher, sealed
 from approver_gui.keys.store import KeyStore, Protection
-from approver_gui.parsing.file_types import is_hidden
 from approver_gui.settings import AppFolders
 from approver_gui.signing.messages import Secret
 from approver_gui.signing.rsa_key import APPROVER, KeyPurpose, PublicKey
@@ -189,16 +187,8 @@ def find_backups(folder: Path, purpose: KeyPurpose = APPROVER) -> BackupFolder:
         paths = sorted(folder.iterdir(), reverse=True)
     except OSError as error:
         raise user_files.unreadable(folder, error) from error
-    keys: list[tuple[float, KeyBackupFile]] = []
-    for path in paths:
-        if is_hidden(path.name) and path.suffix.lower() != ".json":
-            continue  # such as the temporary file of an interrupted backup
-        with suppress(OSError, FileAccessError, KeyStoreError):
-            if (status := path.stat()).st_size <= MAX_KEY_FILE_BYTES:
-                keys.append((status.st_mtime, inspect_backup(path, purpose)))
     records = (path for path in paths if path.suffix == ".backup" and is_records_backup(path))
-    keys.sort(key=lambda dated: -dated[0])
-    return BackupFolder(tuple(records), tuple(backup for _time, backup in keys))
+    return BackupFolder(tuple(records), key_backups_among(paths, purpose))
 
 
 def no_backup_error(folder: Path) -> FileAccessError:

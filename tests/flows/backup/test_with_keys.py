@@ -267,8 +267,9 @@ def test_wrong_code_names_the_other_backup_of_the_key(keyed, new):
     first, second = back_up(keyed).key_files, back_up(keyed, OTHER_CODE).key_files
     restore_key = KeyManager(store_of(new), new.journal).restore
     arguments = (first["ann"], secret(), OTHER_CODE, None, Protection.PASSPHRASE_ONLY)
-    assert str(second["ann"]) in error_of(WrongPassphraseError, restore_key, *arguments)
-    second["ann"].unlink()
+    other = second["ann"].rename(second["ann"].with_name("ann.backup"))
+    assert str(other) in error_of(WrongPassphraseError, restore_key, *arguments)
+    other.unlink()
     assert "other backup:" not in error_of(WrongPassphraseError, restore_key, *arguments)
 
 

@@ -616,6 +616,13 @@ def test_folder_without_records_restores_at_most_one_key(stage, stored, chosen, 
         assert paths[restored].name in user.text
 
 
+def test_key_backup_is_restored_as_a_key_even_if_named_like_records(stage):
+    path = stage.write_file(stage.store.backup("user1", secret()).data, "user1.backup")
+    with_backups(stage).context.restore_asked.emit(path)
+    stage.settle()
+    assert len(stage.window.findChildren(RestoreDialog)) == 1
+
+
 def test_key_backup_chooser_takes_one_file_and_starts_in_the_folder(stage):
     backup = stage.store.backup("user1", secret())
     for name in ("a", "b"):
