@@ -1,11 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """The coordinator corrects a rejected file, by visible controls."""
 
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
 from PySide6.QtWidgets import QAbstractButton, QComboBox, QLineEdit, QMessageBox
 
+from approver_gui.flows.ceremony.reviews.store import RequestState
 from approver_gui.tokens.request_file import parse_request
 from tests.coins.wallet import bitcoin_payment
 from tests.flows.ceremony.replies import rejection_of, token_rejection
@@ -183,6 +185,20 @@ def test_failed_withdrawal_names_the_rejected_operation(user):
     user.click("Send for review")
     user.read(f"Cannot withdraw the rejected operation {stored.operation_id}")
     assert user.open_files() == [("pay.csv", NEW), ("pay.csv", OLD)]
+
+
+def test_correction_reports_that_a_command_has_executed_the_rejected_file(user):
+    user.send("Send for review", "pay.csv")
+    user.reject("pay.csv")
+    store = user.stage.context.reviews.store
+    (stored,) = store.open_requests(user.stage.state.known_cluster).requests
+    user.click(CORRECT)
+    user.click_and_choose("Choose files", user.write(NEW, "pay.csv"))
+    user.find(QAbstractButton, "Send for review")
+    store.change(stored, lambda it: replace(it, state=RequestState.EXECUTED, ceremony="ab12"))
+    user.click("Send for review")
+    user.read(f"Cannot withdraw the rejected operation {stored.operation_id}")
+    user.read("ab12 has already sent this operation")
 
 
 def test_form_warns_if_the_rejected_content_is_chosen_again(user):

@@ -156,7 +156,7 @@ def led_by_rejection(
 def withdraw(
     flow: CoordinatorFlow, reviews: ReviewRequests, operation_id: str, *, is_corrected: bool
 ) -> None:
-    """Cancel an operation's tokens and withdraw its request, unless it has been executed.
+    """Cancel an operation's tokens and withdraw its request. Raises if it has been executed.
 
     A corrected operation also leaves the list, so that it cannot be repeated by mistake.
     """
@@ -167,8 +167,7 @@ def withdraw(
 
     while live := [it for it in tokens() if it.is_live]:  # One ends a whole transaction.
         flow.forget(live[0].id)
-    listing = reviews.open_requests(flow.session.require_login().known_cluster)
-    reviews.withdraw(it for it in listing.requests if it.operation_id == operation_id)
+    reviews.withdraw(reviews.store.of_operation(operation_id))
     if is_corrected and all(isinstance(it.stage, TokenUnusable) for it in tokens()):
         for token in tokens():
             flow.forget(token.id)

@@ -8,6 +8,7 @@ from PySide6.QtWidgets import QMessageBox
 
 from approver_gui.flows.approving.code_exchange import CodeContent
 from approver_gui.flows.ceremony.operations.admin import CreateUserOperation
+from approver_gui.flows.ceremony.reviews.store import RequestState
 from approver_gui.hsm.types import Role
 from approver_gui.qr.parcel import SignedAnswer
 from approver_gui.signing.messages import Secret
@@ -119,6 +120,20 @@ def test_request_is_listed_after_a_restart_until_it_is_withdrawn(window):
     window.stage.answer(QMessageBox.StandardButton.Discard)
     restarted.press(restarted.page.request_view.give_up)
     assert restarted.page.page_state.requests == ()
+
+
+def test_request_that_a_command_has_executed_is_not_reported_as_withdrawn(window):
+    (stored,) = show_request(window)
+    store = window.stage.context.reviews.store
+    store.change(stored, lambda it: replace(it, state=RequestState.EXECUTED, ceremony="ab12"))
+    window.stage.answer(QMessageBox.StandardButton.Discard)
+    statuses = []
+    window.page.status_changed.connect(statuses.append)
+    window.page.review.withdraw()  # before the list is read again
+    window.settle()
+    text = visible_text(window.page)
+    assert "ab12 has already sent this operation" in text
+    assert not any("Withdrawn" in status for status in statuses)
 
 
 @pytest.mark.parametrize("logs_out", [True, False])

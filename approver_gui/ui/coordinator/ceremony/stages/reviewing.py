@@ -366,13 +366,17 @@ class ReviewStage(PagePart):
         self._context.do(step, ended, ended)
 
     def withdraw(self) -> None:
+        def failed(error: ApproverError) -> None:
+            self.withdrawn.emit(ids)  # The other files of a batch still need their notices.
+            self._model.noticed.emit(error)
+
         group = self._requests.selected or self._requests.of_ended_tokens()
         if group and self.confirm_withdrawal(group.title):
             ids = [stored.operation_id for stored in group.requests]
             self._context.worker.run(
                 partial(self.reviews.withdraw, group.requests),
                 lambda _none: self.report_withdrawal(ids),
-                self._model.fail,
+                failed,
             )
 
     def confirm_withdrawal(self, title: Sentence) -> bool:
