@@ -8,14 +8,14 @@ and openssl-pkeyutl(1).
 import hashlib
 import os
 import shlex
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import partial
 from pathlib import Path
 from typing import assert_never
 
-from approver_gui.errors import FileAccessError
+from approver_gui.errors import ApproverError, FileAccessError
 from approver_gui.flows.ceremony.batch import Execution
 from approver_gui.flows.ceremony.model import Ceremony, Executed
 from approver_gui.flows.ceremony.operations.artefacts import public_key_pem
@@ -31,15 +31,21 @@ from approver_gui.flows.ceremony.operations.signatures import (
     COMMAND_ENDING,
     KEY_ENDING,
     OutputForm,
+    SignatureStore,
+    StoredSignature,
     content,
+    payload_name,
     propose_name,
     save,
 )
+from approver_gui.flows.ceremony.output_files import receipt_name, require_unused
+from approver_gui.flows.ceremony.receipts import save_receipt_next_to
 from approver_gui.flows.ceremony.sheets import place_for
 from approver_gui.flows.ceremony.transactions import transaction_of
 from approver_gui.flows.folder_timeout import require_response, time_limited
+from approver_gui.flows.receipts import receipt_file
 from approver_gui.flows.user_files import names_in, portable_file_name, read_file, write_file
-from approver_gui.hsm.types import Mechanism
+from approver_gui.hsm.types import Hash, Mechanism
 from approver_gui.journal import Journal
 from approver_gui.keys.pem import public_der
 from approver_gui.keys.signatures import SignatureEncodings
@@ -69,6 +75,30 @@ class RecipientFiles:
     key_name: str
     signature_name: str
     has_receipt: bool  # A key without a quorum gives none.
+
+    def named_like(self, path: Path) -> RecipientFiles:
+        """Return the files with the same stem as the signature that is saved as ``path``."""
+        stem = payload_name(path.name) or path.name
+        return replace(self, signature_name=propose_name(stem, _form(self.payload)))
+
+    @property
+    def stem(self) -> str:
+        return payload_name(self.signature_name) or ""
+
+    def require_unused_names(self, folder: Path) -> None:
+        """Refuse a folder in which these names belong to another signature."""
+        if not _contains(folder / self.signature_name, self._binary):
+            names = (self.stem + COMMAND_ENDING, receipt_name(self.signature_name))
+            require_unused(folder, (self.signature_name, *names))
+
+    def has_other_signature(self, folder: Path) -> bool:
+        """Return whether the file in which recipients expect this signature has another."""
+        path = folder / _usual_name(self.payload)
+        return os.path.lexists(path) and not _contains(path, self._binary)
+
+    @property
+    def _binary(self) -> bytes:
+        return content(self.encodings, _form(self.payload))
 
     @property
     def command(self) -> str | None:
@@ -124,34 +154,85 @@ class RecipientFiles:
         return None
 
 
-def recipient_files(executions: Iterable[Execution | None]) -> tuple[RecipientFiles, ...]:
-    """Return the files for each execution that created a plain, verified signature.
+def recipient_files(executions: Iterable[Execution]) -> Iterator[RecipientFiles]:
+    """Yield the files for each execution that created a plain, verified signature.
 
     Transactions, certificates, CSRs, CRLs and CMS files are omitted.
     """
-    files = (_files_of(execution) for execution in executions if execution)
-    return tuple(filter(None, files))
+    for execution in executions:
+        operation = execution.operation
+        encodings = isinstance(execution.stage, Executed) and execution.stage.receipt.forms
+        if not (encodings and execution.public_pem and isinstance(operation, SignPayload)):
+            continue
+        if not (operation.output.is_finished or transaction_of(operation)):
+            yield RecipientFiles(
+                execution.id,
+                operation.payload,
+                encodings,
+                execution.public_pem,
+                key_name=_key_name(operation.key.label),
+                signature_name=_usual_name(operation.payload),
+                has_receipt=isinstance(execution, Ceremony),
+            )
 
 
-def _files_of(execution: Execution) -> RecipientFiles | None:
-    operation = execution.operation
-    if not isinstance(execution.stage, Executed) or not isinstance(operation, SignPayload):
-        return None
-    encodings = execution.stage.receipt.forms
-    if encodings is None or execution.public_pem is None:
-        return None
-    if operation.output.is_finished or transaction_of(operation):
-        return None
-    payload = operation.payload
-    return RecipientFiles(
-        execution.id,
-        payload,
+def save_stored(
+    stored: StoredSignature,
+    encodings: SignatureEncodings,
+    path: Path,
+    store: SignatureStore,
+    journal: Journal,
+) -> None:
+    """Save a signature that is no longer listed, with its receipt and its recipients' files.
+
+    The signed content is not stored, so there is no copy of a file that has changed.
+    """
+    receipt = store.receipt(stored.ceremony)
+    files = RecipientFiles(
+        stored.ceremony,
+        payload := _stored_payload(stored, receipt),
         encodings,
-        execution.public_pem,
-        key_name=portable_file_name(operation.key.label or "key") + KEY_ENDING,
-        signature_name=propose_name(portable_file_name(payload.name), _form(payload)),
-        has_receipt=isinstance(execution, Ceremony),
+        stored.public_pem,
+        key_name=_key_name(stored.key_label),
+        signature_name=_usual_name(payload),
+        has_receipt=receipt is not None,
+    ).named_like(path)
+    files.require_unused_names(path.parent)
+    save(encodings, OutputForm.BASE64, path, journal, stored.ceremony)
+    store.saved(stored.ceremony)
+    if receipt:
+        save_receipt_next_to(receipt, path, journal, stored.ceremony)
+    save_verification([files], {}, path.parent, journal)
+
+
+def _stored_payload(stored: StoredSignature, receipt: bytes | None) -> Payload:
+    """Return the facts that the command needs. Without a receipt, the size is taken as 0."""
+    mechanism = Mechanism(stored.mechanism)
+    is_digest = (
+        mechanism.prehashed and hashlib.sha256(stored.digest).hexdigest() == stored.sha256
     )
+    approved = None
+    with suppress(ApproverError):
+        approved = receipt_file.parse(receipt or b"").sheet.sheet.payload
+    return Payload(
+        stored.file,
+        mechanism,
+        Hash(stored.hash_function),
+        given=PayloadSource.DIGEST if is_digest else PayloadSource.DATA,
+        size=approved.size if approved else 0,
+        digest=stored.digest,
+        sha256=bytes.fromhex(stored.sha256),
+        content=b"",
+        salt_bytes=stored.salt_bytes,
+    )
+
+
+def _key_name(label: str) -> str:
+    return portable_file_name(label or "key") + KEY_ENDING
+
+
+def _usual_name(payload: Payload) -> str:
+    return propose_name(portable_file_name(payload.name), _form(payload))
 
 
 @dataclass(frozen=True, slots=True)
@@ -161,6 +242,7 @@ class Verification:
     files: tuple[RecipientFiles, ...]
     copies: tuple[str, ...]  # the names of the approved copies of files that have changed
     lacks_copy: bool  # whether a file that has changed was too large to keep
+    outdated: tuple[str, ...]  # the other signatures that have these files' usual names
     command_name: str = ""  # of the file with the command; "" if there is no command
 
     @property
@@ -181,8 +263,8 @@ def save_verification(
 ) -> Verification:
     """Save the public key, the binary signatures, the command and the copies of changed files.
 
-    ``origins`` has the chosen files by execution ID. An identical file is reused, and no file
-    is overwritten. Raises FileAccessError.
+    ``origins`` has the chosen files of the executions to compare, by ID. An identical file is
+    reused, and no file is overwritten. Raises FileAccessError.
     """
     require_response(folder)
     saved = []
@@ -190,19 +272,21 @@ def save_verification(
     lacks_copy = False
     for file in files:
         signed = file
-        if _has_changed(file.payload, origins.get(file.execution_id, ()), folder):
+        chosen = origins.get(file.execution_id)
+        if chosen is not None and _has_changed(file.payload, chosen, folder):
             if (data := file.payload.given_bytes) is None:
                 lacks_copy = True
             else:
                 signed = _save_copy(file, data, folder)
                 copies.append(signed.payload.name)
         saved.append(_save_key_and_signature(signed, folder, journal))
-    verification = Verification(tuple(saved), tuple(copies), lacks_copy)
+    outdated = (_usual_name(it.payload) for it in saved if it.has_other_signature(folder))
+    verification = Verification(tuple(saved), tuple(copies), lacks_copy, tuple(outdated))
     if not verification.command:
         return verification
     comments = "".join(f"# {limitation}\n" for limitation in verification.limitations)
     script = f"{comments}{verification.command}\n".encode()
-    stem = portable_file_name(saved[0].payload.name) if len(saved) == 1 else BATCH_COMMAND_STEM
+    stem = saved[0].stem if len(saved) == 1 else BATCH_COMMAND_STEM
     paths = names_in(folder, stem, COMMAND_ENDING)
     path = _write_once(paths, script, partial(write_file, data=script))
     return replace(verification, command_name=path.name)
@@ -230,8 +314,7 @@ def _save_key_and_signature(
     key_path = _write_once(key_paths, pem, partial(write_file, data=pem))
 
     form = _form(files.payload)
-    stem = portable_file_name(files.payload.name)
-    paths = names_in(folder, stem, propose_name(stem, form).removeprefix(stem))
+    paths = names_in(folder, files.stem, files.signature_name.removeprefix(files.stem))
     write = partial(save, files.encodings, form, journal=journal, ceremony=files.execution_id)
     path = _write_once(paths, content(files.encodings, form), write)
     return replace(files, key_name=key_path.name, signature_name=path.name)
@@ -243,10 +326,15 @@ def _write_once(paths: Iterable[Path], data: bytes, write: Callable[[Path], obje
         if not time_limited(path.parent, partial(os.path.lexists, path)):
             write(path)
             return path
-        with suppress(FileAccessError):  # a larger or unreadable file
-            if read_file(path, len(data)) == data:
-                return path
+        if _contains(path, data):
+            return path
     raise AssertionError("names_in raises an error if it runs out of names")
+
+
+def _contains(path: Path, data: bytes) -> bool:
+    with suppress(FileAccessError):  # a missing, larger or unreadable file
+        return read_file(path, len(data)) == data
+    return False
 
 
 def _form(payload: Payload) -> OutputForm:
@@ -282,4 +370,4 @@ def _save_copy(files: RecipientFiles, data: bytes, folder: Path) -> RecipientFil
     path, exists = place_for(folder, f"{stem}-approved{ending}", data, ending)
     if not exists:
         write_file(path, data)
-    return replace(files, payload=replace(files.payload, name=path.name))
+    return replace(files, payload=replace(files.payload, name=path.name)).named_like(path)

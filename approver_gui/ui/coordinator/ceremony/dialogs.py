@@ -23,6 +23,7 @@ from approver_gui.flows.ceremony.operations.signatures import propose_name
 from approver_gui.flows.ceremony.output_files import receipt_name, require_unused
 from approver_gui.flows.ceremony.page.execution_steps import is_vetoed
 from approver_gui.flows.ceremony.page.headlines import veto_message
+from approver_gui.flows.ceremony.page.recipient_files import recipient_files
 from approver_gui.flows.ceremony.rejections.objections import (
     override_message,
     rejected_by,
@@ -639,6 +640,8 @@ class SaveBatchDialog(CopyDialog):
         names = [self._output_name(entry.item.operation.payload.name) for entry in self._signed]
         if not self._status.batch.at_once:
             names += [receipt_name(name) for name in names]
+        unsaved = (entry.execution for entry in self._signed if entry.execution)
+        names += [files.signature_name for files in recipient_files(unsaved)]
 
         def job() -> Batch:
             require_unused(folder, names)

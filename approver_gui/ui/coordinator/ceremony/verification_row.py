@@ -27,7 +27,8 @@ class VerificationRow(QWidget):
         if saved is None:
             return
         self._text = saved.command
-        advice = [*saved.limitations]
+        outdated = say("{file} contains another signature. Do not give it to recipients.")
+        advice = [*(outdated.format(file=name) for name in saved.outdated), *saved.limitations]
         if saved.command:
             message = say(
                 "To verify, run the command in {file} next to the signed content. OpenSSL uses"

@@ -8,9 +8,10 @@ from dataclasses import replace
 import pytest
 
 from approver_gui.flows.ceremony.operations.payload import of_data
-from approver_gui.flows.ceremony.operations.signatures import OutputForm
+from approver_gui.flows.ceremony.operations.signatures import OutputForm, SignatureStore
 from approver_gui.flows.ceremony.page.recipient_files import (
     recipient_files,
+    save_stored,
     save_verification,
 )
 from approver_gui.hsm.types import MAX_PAYLOAD_BYTES, Hash, Mechanism
@@ -30,7 +31,7 @@ PSS = Mechanism.RSA_PKCS_PSS
 
 def execute(coordinator, payload, key="release-key"):
     ceremony = coordinator.ready(coordinator.a_signing(payload, key))
-    assert recipient_files([ceremony]) == ()
+    assert not list(recipient_files([ceremony]))
     return execute_ceremony(coordinator.flow, ceremony.id).ceremony(ceremony.id)
 
 
@@ -62,6 +63,7 @@ def ecdsa_payload(name="tool.zip", data=DATA):
 )
 def test_command_verifies_only_the_signed_file(coordinator, tmp_path, kind, payload):
     coordinator.make_key("new-key", kind)
+    coordinator.flow.session.signature_store = store = SignatureStore(tmp_path / "stored")
     coordinator.log_in()
     files = publish(coordinator, execute(coordinator, payload, "new-key"), tmp_path)
     script = (tmp_path / "a.verify.txt").read_text()
@@ -73,13 +75,18 @@ def test_command_verifies_only_the_signed_file(coordinator, tmp_path, kind, payl
     (tmp_path / "a").write_bytes(b"?" + payload.given_bytes[1:])
     assert not saved_command_succeeds(tmp_path / "a.verify.txt")
 
+    (later := tmp_path / "later").mkdir()
+    (stored,) = store.waiting()
+    save_stored(stored, stored.forms(), later / "a.sig.b64", store, coordinator.journal)
+    assert (later / "a.verify.txt").read_text() == script
+
 
 def test_command_quotes_unusual_file_names(coordinator, tmp_path):
     coordinator.log_in()
     (files,) = recipient_files([execute(coordinator, ecdsa_payload())])
     for name in ("it's $HOME; *.zip", "-help", "-", "gr\xfc\xdfe", "a\n1\xa0'\u202e", "a:b"):
         (tmp_path / name).write_bytes(DATA)
-        renamed = replace(files, payload=ecdsa_payload(name))
+        renamed = replace(files, payload=ecdsa_payload(name)).named_like(tmp_path / name)
         command = save_verification([renamed], {}, tmp_path, coordinator.journal).command
         assert command.isprintable()
         assert openssl_succeeds(command, tmp_path), command
@@ -109,7 +116,7 @@ def test_cms_signature_has_no_recipient_files(coordinator):
     coordinator.log_in()
     execution = execute(coordinator, ecdsa_payload())
     operation = replace(execution.operation, output=OutputForm.CMS)
-    assert recipient_files([replace(execution, operation=operation)]) == ()
+    assert not list(recipient_files([replace(execution, operation=operation)]))
 
 
 def test_ed25519ph_digest_has_an_explanation_instead_of_a_command(coordinator):

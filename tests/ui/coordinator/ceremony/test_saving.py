@@ -8,6 +8,7 @@ from approver_gui.flows.ceremony.batch import files_in
 from approver_gui.ui.coordinator.ceremony.dialogs import SaveBatchDialog
 from tests.flows.ceremony.recipients import openssl_succeeds, saved_command_succeeds
 from tests.ui.coordinator.chosen_files import NEW, OLD, ChosenFileWindow
+from tests.ui.findings import visible_text
 
 pytestmark = pytest.mark.long
 
@@ -81,12 +82,50 @@ def test_approved_copy_is_saved_if_the_folder_has_other_content_of_that_name(win
     assert saved_command_succeeds(folder / "pay-approved.csv.verify.txt")
 
 
-def test_file_is_saved_with_its_receipt_and_keeps_an_earlier_signature(window):
-    window.sign(window.request())
-    earlier = window.write(b"an earlier signature", "pay.csv.sig.der")
-    window.stage.choose(window.work / "pay.csv.sig.b64")
+def save(window, name):
+    """Save the signature, and return the names of the new files."""
+    before = set(window.work.iterdir())
+    window.stage.choose(window.work / name)
     window.press(window.page.outcome.save)
-    assert "-signature pay.csv-2.sig.der pay.csv" in window.text
-    assert earlier.read_bytes() == b"an earlier signature"
-    assert (window.work / "pay.csv.receipt.json").is_file()
+    return {path.name for path in set(window.work.iterdir()) - before}
+
+
+@pytest.mark.parametrize("ending", [".sig.der", ".verify.txt", ".receipt.json"])
+def test_files_of_one_save_share_a_name_that_no_earlier_result_has(window, ending):
+    window.sign(window.request())
+    earlier = window.write(b"earlier", f"pay.csv{ending}")
+    assert save(window, "pay.csv.sig.b64") == set()
+    assert f"already contains {earlier.name}" in window.text
+    assert window.page.unsaved() == 1
+    endings = (".sig.b64", ".sig.der", ".receipt.json", ".verify.txt")
+    expected = {"release-key.pub.pem", *(f"pay.csv-2{it}" for it in endings)}
+    assert save(window, "pay.csv-2.sig.b64") == expected
+    assert earlier.read_bytes() == b"earlier"
+    assert saved_command_succeeds(window.work / "pay.csv-2.verify.txt")
+    assert ("pay.csv.sig.der contains another" in window.text) == (ending == ".sig.der")
+
+
+def test_batch_is_not_saved_next_to_an_earlier_binary_signature(window):
+    sign_batch(window)
+    window.write(b"earlier", "rent.csv.sig.der")
+    save_batch(window, window.page.batch_view.bar.save, window.work)
+    assert "already contains rent.csv.sig.der" in visible_text(
+        window.stage.dialog(SaveBatchDialog)
+    )
+    assert not list(window.work.glob("*.b64"))
+
+
+def test_reminder_saves_the_same_files_as_the_page(recognising_ui):
+    recognising_ui.open_window().log_in()
+    window = ChosenFileWindow(recognising_ui)
+    ceremony = window.request()
+    window.sign(ceremony)
+    window.stage.do(lambda flow: flow.forget(ceremony.id))
+    window.page.ending.removed.emit()
+    window.stage.settle()
+    window.stage.choose(window.work / "pay.csv.sig.b64")
+    window.press(window.stage.controller.unsaved.save)
+    endings = ("", ".sig.b64", ".sig.der", ".receipt.json", ".verify.txt")
+    expected = {"release-key.pub.pem", *(f"pay.csv{it}" for it in endings)}
+    assert {path.name for path in window.work.iterdir()} == expected
     assert saved_command_succeeds(window.work / "pay.csv.verify.txt")

@@ -200,6 +200,8 @@ class ResultSaver(PagePart):
             require_response(folder or path.parent)
             if folder:
                 path = free_path(folder, payload_name, form, artefact=forms.artefact)
+            for files in recipient_files([execution]):
+                files.named_like(path).require_unused_names(path.parent)
             save(forms, form, path, journal, execution.id)
             if signatures is not None:
                 signatures.saved(execution.id)
@@ -211,7 +213,7 @@ class ResultSaver(PagePart):
                 message = say("The receipt was saved next to the signature: {name}")
                 self._report_saved(execution.id, message.format(name=receipt_path.name))
             self.mark_saved(execution.id, path)
-            self._save_verification(execution.id, [execution], path.parent)
+            self._save_verification(execution.id, [(execution, path)], path.parent)
 
         self._context.worker.run(step, done, self._fail)
 
@@ -235,14 +237,17 @@ class ResultSaver(PagePart):
             )
 
     def _save_verification(
-        self, item_id: str, executions: Sequence[Execution], folder: Path
+        self, item_id: str, results: Sequence[tuple[Execution, Path]], folder: Path
     ) -> None:
         def done(saved: Verification) -> None:
             self._model.verifications[item_id] = saved
             self._model.set(self._state)
 
-        if files := recipient_files(executions):
-            origins = {it.id: self._context.sent_files.origins(it) for it in executions}
+        files = [
+            file.named_like(path) for it, path in results for file in recipient_files([it])
+        ]
+        if files:
+            origins = {it.id: self._context.sent_files.origins(it) for it, _path in results}
             job = partial(save_verification, files, origins, folder, self._context.journal)
             self._comparer.run(job, done, self._fail)
 
@@ -256,12 +261,12 @@ class ResultSaver(PagePart):
 
         def done(batch: Batch, folder: Path) -> None:
             self._on_batch_saved(batch)
-            executions = [
-                execution
+            results = [
+                (execution, path)
                 for at, execution in batch.among(self._state.all_executions).items()
                 if (path := batch.items[at].saved) and path.parent == folder
             ]
-            self._save_verification(batch.id, executions, folder)
+            self._save_verification(batch.id, results, folder)
 
         SaveBatchDialog(self._context, status, self._watch, done, self._page).open()
 
