@@ -56,7 +56,7 @@ from approver_gui.keys.roster import Roster
 from approver_gui.keys.signers import attributed_to_signer, unverified_cause, unverified_message
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.token_file import ServiceToken
-from approver_gui.text import Sentence, say
+from approver_gui.text import Sentence, joined, say
 from approver_gui.tokens.approval_count import PRIVATE_KEY_ADVICE, ApprovalCount
 from approver_gui.tokens.documents import EnvelopeKind, envelope_kind, read_document
 from approver_gui.tokens.file_matching import is_token_like, matching_token
@@ -399,7 +399,7 @@ def _parse_problem(file: ReturnedFile) -> Sentence | None:
     is_exchanged = kind is EnvelopeKind.REJECTION or is_token_like(file.name, file.data)
     if is_exchanged and kind is not EnvelopeKind.REQUEST:
         error = file.content.error
-        return Sentence("{detail} {hint}").format(detail=error.detail, hint=error.hint)
+        return joined(error.detail, error.hint)
     return None
 
 

@@ -75,12 +75,11 @@ from approver_gui.hsm.refusals import Refusal
 from approver_gui.hsm.requests import ListUsers
 from approver_gui.journal import JournalEvent, error_facts
 from approver_gui.signing.token_file import ServiceToken
-from approver_gui.text import Sentence, say
+from approver_gui.text import Sentence, joined, say
 from approver_gui.tokens.codec import parse
 
 type _Execution = Ceremony | DirectOperation
 type _Outcome = Executed | SignatureUnverified
-_JOINED = Sentence("{first} {second}")
 # AWS does not publish the message for an approval from a deleted user.
 _APPROVAL_REFUSALS = (
     *(Refusal.QUORUM_NEEDED, Refusal.QUORUM_FAILED, Refusal.TOO_FEW),
@@ -315,7 +314,7 @@ class OperationSender:
     ) -> None:
         reason, message = token_end(error)
         if deleted:
-            message = _JOINED.format(first=deleted, second=message)
+            message = joined(deleted, message)
         self._session.void(replace(ceremony, override_reason=None), reason, message)
 
     def _deleted_approvers(
@@ -367,7 +366,7 @@ def awaiting_response(operation: Operation) -> OutcomeUnknown:
 def _name_deleted(error: HsmRefusedError, deleted: Sentence | None) -> None:
     """Put the deleted approvers first in a refusal, and replace its advice."""
     if deleted:
-        error.detail = _JOINED.format(first=deleted, second=error.detail)
+        error.detail = joined(deleted, error.detail)
         error.hint = say(
             "Cancel this operation if it is still open. Then request a new token, and have the"
             " remaining approvers approve it."

@@ -36,11 +36,10 @@ from approver_gui.hsm.types import KeyClass, Role, Service
 from approver_gui.journal import Fact, JournalEvent
 from approver_gui.keys.quorum import Team, barred_users, quorum_of
 from approver_gui.keys.roster import Roster
-from approver_gui.text import Sentence, say
+from approver_gui.text import Sentence, joined, say
 from approver_gui.tokens.voters import same_person_name
 
 _USAGE = Service.KEY_USAGE
-_JOINED = Sentence("{first} {second}")
 
 
 def start_session(
@@ -194,7 +193,7 @@ def quorum_fault(
         why = why.format(names=quorum.unmet, key=name)
     if any(user.name in excluded for user in quorum.excluded):
         cause = say("The policy does not allow the coordinator {name} to approve.")
-        why = _JOINED.format(first=why, second=cause.format(name=coordinator))
+        why = joined(why, cause.format(name=coordinator))
     return why
 
 

@@ -81,7 +81,7 @@ from approver_gui.keys.roster import Roster
 from approver_gui.keys.signers import attributed_to_signer
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.token_file import ServiceToken
-from approver_gui.text import Sentence, say
+from approver_gui.text import joined, say
 from approver_gui.tokens import approval_count, codec
 from approver_gui.tokens.cluster_ids import real_id
 from approver_gui.tokens.operation_file import dump as dump_sheet
@@ -96,7 +96,6 @@ from approver_gui.tokens.sheet import (
 )
 
 _USAGE = Service.KEY_USAGE
-_JOINED = Sentence("{first} {second}")
 _CLUSTER_ID = re.compile("cluster-[a-z0-9-]+")
 _transaction_parts = lru_cache(maxsize=1)(transaction_operations)  # Each part repeats the file.
 
@@ -278,9 +277,7 @@ class ExecutorSigner:
         if any(entry.username.lower() in excluded for entry in signed_token.approvals):
             cause = say("The policy does not allow the coordinator {name} to approve.")
             cause = cause.format(name=self._coordinator)
-        raise ExecutorRefusalError(
-            "E5", _JOINED.format(first=why, second=cause) if cause else why
-        )
+        raise ExecutorRefusalError("E5", joined(why, cause))
 
     def _require_matching_sheet(
         self, issued: IssuedToken, sheet: OperationRequest, key: Key
@@ -442,7 +439,7 @@ def _approved_operation(
     except (ApproverError, ValueError, IndexError) as error:
         why = say("The operation in the sheet is not possible with this payload and key.")
         if isinstance(error, ApproverError):
-            why = _JOINED.format(first=why, second=error.detail)
+            why = joined(why, error.detail)
         raise ExecutorRefusalError("E6", why) from error
     return operation
 

@@ -24,7 +24,7 @@ from approver_gui.flows.cluster.restores import find_restores
 from approver_gui.journal import Entry, Journal, JournalEvent, Task, TaskOutcome, task_event
 from approver_gui.keys.roster import Roster, RosterUser, changes
 from approver_gui.signing.rsa_key import PublicKey
-from approver_gui.text import Sentence, first_words, say
+from approver_gui.text import Sentence, first_words, joined, say
 
 _BEGUN, _DONE, _REFUSED = (
     task_event(Task.REGISTRATION, outcome)
@@ -170,7 +170,7 @@ def held_key_warnings(old: Roster, new: Roster, journal: Journal) -> Iterator[Se
     """Yield a warning for each key that an imported roster adds and that was held before."""
     for user_id in sorted(changes(old, new).to_be_named):
         if error := held_key_error(old, new, user_id, journal):
-            yield Sentence("{first} {second}").format(first=error.detail, second=error.hint)
+            yield joined(error.detail, error.hint)
 
 
 def may_share_key(roster: Roster, holder: RosterUser, user: RosterUser) -> bool:

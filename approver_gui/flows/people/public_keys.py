@@ -17,7 +17,7 @@ from approver_gui.keys.pem import MAX_PEM_BYTES, parse_public_pem
 from approver_gui.keys.roster import MAX_FILE_BYTES, Roster, RosterUser, parse
 from approver_gui.parsing.file_types import FileKind, identify_file
 from approver_gui.signing.rsa_key import PublicKey
-from approver_gui.text import Sentence, say
+from approver_gui.text import Sentence, joined, say
 
 FINGERPRINT_COMMAND = "openssl pkey -in PRIVATE_KEY -pubout -outform DER | openssl sha256"
 MAX_EXAMINED = 64
@@ -127,7 +127,7 @@ def review_keys(
     for user_id in sorted(review.proposed.to_be_named):
         if error := held_key_error(old, new, user_id, journal):
             obstacle = obstacle or error.title
-            held.append(say("{said} {meaning}").format(said=error.detail, meaning=error.hint))
+            held.append(joined(error.detail, error.hint))
     message = say("The cluster reports that {user} has no registered key.")
     unregistered = [
         message.format(user=by_id[it].username)

@@ -23,7 +23,7 @@ from approver_gui.flows.setup.target import SetupTarget
 from approver_gui.hsm.answers import INCONSISTENT
 from approver_gui.journal import FullJournalCheck, JournalSummary
 from approver_gui.signing.checks import Verdict
-from approver_gui.text import Sentence, first_words, say, utc
+from approver_gui.text import Sentence, first_words, joined, say, utc
 from approver_gui.tokens.findings import VERDICT_LABELS
 
 Rows = Iterator[tuple[Sentence, Value]]
@@ -51,7 +51,7 @@ def of_setup(
         if verdict is Verdict.GOOD:
             verdict = Verdict.DOUBT
             outcome = say("Finished, with warnings.")
-        outcome = Sentence("{first} {second}").format(first=outcome, second=warning)
+        outcome = joined(outcome, warning)
     return Report(
         title=say("Set-up of {cluster}").format(cluster=facts.cluster_id or say("a cluster")),
         what=say("How this cluster was set up, from the uninitialised HSM to the first key."),

@@ -77,7 +77,7 @@ from approver_gui.signing import rsa_key
 from approver_gui.signing.checks import hidden_approval
 from approver_gui.signing.messages import Secret
 from approver_gui.signing.token_file import SIGNATURE_BYTES, RegistrationToken, with_signatures
-from approver_gui.text import Sentence, first_words, say
+from approver_gui.text import Sentence, first_words, joined, say
 from approver_gui.tokens.approval_count import ApprovalCount, FileFinding
 from approver_gui.tokens.codec import comparison_digest, digests, dump, parse
 from approver_gui.tokens.documents import read_document, subject_of
@@ -350,8 +350,7 @@ class Registration:
         error = self.conflict or held_key_error(
             roster, self._with_key(roster, key), self.user_id, self._journal
         )
-        message = say("{said} {meaning}")
-        return message.format(said=error.detail, meaning=error.hint) if error else None
+        return joined(error.detail, error.hint) if error else None
 
     def finish(self, signed_file: bytes, public_pem: bytes) -> RegisteredKey:
         """Verify the returned files, register the key, and confirm it in the user list.

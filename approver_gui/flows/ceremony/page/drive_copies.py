@@ -10,7 +10,7 @@ from approver_gui.flows.ceremony.operation_folders import FoundFolders
 from approver_gui.flows.ceremony.page.request_groups import RequestGroup
 from approver_gui.flows.ceremony.page.state import CeremonyPageState
 from approver_gui.flows.exchange.places import Destination
-from approver_gui.text import Sentence, say
+from approver_gui.text import Sentence, joined, say
 
 type FolderGroup = Sequence[Ceremony]  # the ceremonies that share a folder
 DueCopy = tuple[str, bool]  # an automatic copy: the ceremony ID, and whether it is the receipt
@@ -158,7 +158,7 @@ class DriveCopies:
             if tokens > 1:
                 connect = say("Connect {drive} to copy the tokens.")
             connect = connect.format(drive=self._name(absent[-1], found))
-            both = _JOINED.format(first=message, second=connect) if message else connect
+            both = joined(message, connect) if message else connect
             return HandOverState(message=both, is_due=True)
         return HandOverState(message=message) if message else self._receipt_state(group, found)
 
@@ -185,7 +185,7 @@ class DriveCopies:
         message = self.receipts_message(folder, len(executed))
         if absent:
             connect = say("Connect {drive} too, because its approvers have no receipt yet.")
-            message = _JOINED.format(first=message, second=connect.format(drive=name))
+            message = joined(message, connect.format(drive=name))
         drive = self._name_of(folder.parent)
         return HandOverState(
             message=message, is_due=bool(absent), receipt_drive=drive, absent=label
@@ -237,7 +237,6 @@ def shown_message(receipts: int) -> Sentence:
     return say("The receipt was shown as a QR code.")
 
 
-_JOINED = Sentence("{first} {second}")
 _UNSAVED = {  # by whether the operation's drive is absent, and whether there are several
     (False, False): say("The receipt has not been saved for the approvers yet."),
     (False, True): say("The receipts have not been saved for the approvers yet."),

@@ -18,7 +18,6 @@ from approver_gui.flows.ceremony.operations.changed_files import (
     about_files,
     changed_files,
     changed_message,
-    joined,
     origins_of,
     signed_message,
 )
@@ -37,7 +36,7 @@ from approver_gui.flows.ceremony.record import index_of
 from approver_gui.flows.ceremony.transactions import transaction_of
 from approver_gui.journal import Journal
 from approver_gui.signing.checks import Verdict
-from approver_gui.text import Sentence, say, verbatim
+from approver_gui.text import Sentence, joined, say, verbatim
 
 _NOT_BINDING = say("The rejection does not bind the new content.")
 

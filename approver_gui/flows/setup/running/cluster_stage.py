@@ -78,7 +78,7 @@ from approver_gui.keys.sealed import require_written_down
 from approver_gui.keys.store import Protection
 from approver_gui.parsing.file_types import fitting
 from approver_gui.signing.messages import Secret
-from approver_gui.text import Sentence, say
+from approver_gui.text import Sentence, joined, say
 
 _UNKNOWN_ROOT = "C4"
 _REQUESTED = task_event(Task.CLUSTER_CREATION, TaskOutcome.BEGUN)
@@ -273,7 +273,7 @@ class ClusterStage:
             except (HsmRefusedError, HsmUnreachableError) as error:
                 if not flow.read_facts().answers:
                     raise
-                message = say("{detail} {advice}").format(detail=error.detail, advice=message)
+                message = joined(error.detail, message)
             else:
                 return None
         if not flow.machine.has_address:
@@ -495,7 +495,7 @@ class ClusterStage:
     def require_intended_authority(self) -> None:
         """Refuse a rehearsal's CA with an unplanned common name, if no one can be asked."""
         if (warning := self.rehearsal_warning()) and (difference := self._other_common_name()):
-            detail = say("{told} {warning}").format(told=warning, warning=difference)
+            detail = joined(warning, difference)
             raise wrong_state_error(detail, self.new_authority_advice())
 
     def use_new_authority(self) -> None:
@@ -783,8 +783,7 @@ class ClusterStage:
             # The command reports a rehearsal's CA itself, once in each run.
             rehearsal = None if self._state.options.is_scripted else self.rehearsal_warning()
             for warning in filter(None, (rehearsal, self._check_common_name())):
-                both = say("{told} {warning}")
-                remark = both.format(told=remark, warning=warning) if remark else warning
+                remark = joined(remark, warning) if remark else warning
             issuer = facts.issuer.paper
             return InitialiseStop(facts.cluster_id, facts.signed, issuer, is_manual, remark)
         self._flow.initialise(facts.cluster_id)
@@ -801,8 +800,7 @@ class ClusterStage:
             aws_commands.fetch_cluster_certificate(self._location(), cluster_id),
         )
         message = say("Initialise the cluster with this command, then import its certificate.")
-        if warning := self._check_common_name():
-            message = say("{told} {warning}").format(told=message, warning=warning)
+        message = joined(message, self._check_common_name())
         return ManualStop(SetupStep.INITIALISE, message, instructions)
 
     def initialise(self, typed: str) -> None:
