@@ -52,6 +52,7 @@ from approver_gui.flows.ceremony.reviews.replies import ReplyState, ReviewerStat
 from approver_gui.flows.ceremony.sheets import excused_message
 from approver_gui.flows.exchange.unread import unread_message
 from approver_gui.flows.gate.objections import rejection_message
+from approver_gui.hsm.answers import UserRef
 from approver_gui.signing.checks import KEY_SERVICES, Verdict
 from approver_gui.signing.messages import MAX_SHOWN_CHARACTERS
 from approver_gui.text import Sentence, say, short_time, verbatim
@@ -387,13 +388,9 @@ def _seats(ceremony: Ceremony) -> list[ApproverStatus]:
     ]
 
 
-def _name(approver_status: ApproverStatus, ceremony: Ceremony) -> Sentence:
-    if (
-        approver_status.voter.name == ceremony.requester.username.lower()
-        and not ceremony.requester.is_executor
-    ):
-        return say("{user} (you)").format(user=approver_status.voter.username)
-    return _TEXT.format(text=approver_status.voter.username)
+def _name(username: str, user: UserRef | None) -> Sentence:
+    is_own = user and not user.is_executor and username.lower() == user.username.lower()
+    return say("{user} (you)").format(user=username) if is_own else _TEXT.format(text=username)
 
 
 def _rejected(approver_status: ApproverStatus, ceremony: Ceremony) -> PersonStatus | None:
@@ -406,7 +403,9 @@ def _rejected(approver_status: ApproverStatus, ceremony: Ceremony) -> PersonStat
     is_counted = approver_status.state is ApprovalState.APPROVED
     status = say("Both approved and rejected") if is_counted else say("Rejected")
     detail = _TEXT.format(text=_whole("; ".join(dict.fromkeys(reasons))))
-    return PersonStatus(_name(approver_status, ceremony), "stop", status, detail, "M28")
+    return PersonStatus(
+        _name(approver_status.voter.username, ceremony.requester), "stop", status, detail, "M28"
+    )
 
 
 def _approved(
@@ -414,7 +413,7 @@ def _approved(
 ) -> PersonStatus | None:
     if approver_status.state is not ApprovalState.APPROVED:
         return None
-    name = _name(approver_status, ceremony)
+    name = _name(approver_status.voter.username, ceremony.requester)
     status = say("Approved")
     if at:
         status = say("Approved {time}").format(time=short_time(at)[11:19])
@@ -433,7 +432,11 @@ def _refused(
 ) -> PersonStatus:
     status = say("Signed only the token") if finding.check_id == "M24" else say("Not accepted")
     return PersonStatus(
-        _name(approver_status, ceremony), "stop", status, finding.words, finding.check_id
+        _name(approver_status.voter.username, ceremony.requester),
+        "stop",
+        status,
+        finding.words,
+        finding.check_id,
     )
 
 
@@ -443,7 +446,7 @@ def _noted(
     own = [note for note in notes if note.signer == approver_status.voter.name]
     if not own:
         return None
-    name = _name(approver_status, ceremony)
+    name = _name(approver_status.voter.username, ceremony.requester)
     if mistake := next((it for it in own if it.cause is not NoteCause.EARLIER_TOKEN), None):
         return PersonStatus(name, "stop", say("Not accepted"), mistake.message)
     status = say("Signed an earlier token")
@@ -462,7 +465,7 @@ def _waiting(
     is_sent: bool,
     is_excluded: bool,
 ) -> PersonStatus:
-    name = _name(approver_status, ceremony)
+    name = _name(approver_status.voter.username, ceremony.requester)
     if ceremony.tally.is_complete and (is_excluded or approver_status.voter.verify is None):
         return PersonStatus(name, "waiting", say("Cannot approve"))
     if is_excluded:
@@ -697,7 +700,8 @@ def _request_status(group: RequestGroup, facts: PageFacts) -> PageStatus:
     elif not is_rejected and group.obstacle(facts.session, facts.now) is None:
         action = NextAction.REQUEST_TOKEN
         detail = say("Request the token when the approvers are available to confirm.")
-    people = (_reviewer(rows, group, is_sent=is_sent) for rows in replies.values())
+    user = facts.session.user if isinstance(facts.session, LoggedIn) else None
+    people = (_reviewer(rows, group, user, is_sent=is_sent) for rows in replies.values())
     problems = tuple(_request_problems(group, facts))
     return PageStatus(title, action, detail, _rejections_first(people), problems, is_sent)
 
@@ -727,10 +731,14 @@ def _request_problems(group: RequestGroup, facts: PageFacts) -> Iterator[OpenPro
 
 
 def _reviewer(
-    replies: Sequence[ReviewerStatus], group: RequestGroup, *, is_sent: bool
+    replies: Sequence[ReviewerStatus],
+    group: RequestGroup,
+    user: UserRef | None,
+    *,
+    is_sent: bool,
 ) -> PersonStatus:
     voter = replies[0].voter
-    name = _TEXT.format(text=voter.username)
+    name = _name(voter.username, user)
     if reasons := tuple(_reasons(voter.name, group)):
         return PersonStatus(name, "stop", say("Rejected"), _TEXT.format(text=reasons), "M28")
     if reply := next((it for it in replies if it.state is ReplyState.NOT_COUNTED), None):

@@ -81,6 +81,7 @@ class OperationDialog(TaskDialog):
         awaits_receipt = bool(row.pending) and row.state is InboxState.RECEIPT
         role = "" if has_reply or awaits_receipt else "primary"
         super().__init__(shown_name(row.name), action, parent, role=role)
+        self.cancel.setVisible(bool(self._action))
         self.open_receipt = button(tr("Open receipt..."), role="" if is_unsent else "primary")
         if awaits_receipt:
             self.buttons.insert(self.buttons.count(), self.open_receipt)

@@ -166,9 +166,10 @@ def _event(row: TimelineRow) -> str:
 
 
 def _entry(row: TimelineRow) -> str:
+    """Describe a journal entry without its ceremony's ID, which the details show."""
     if row.entry is None:
         return ""
-    parts = event_text(row.entry.event), facts_text(row.entry.facts)
+    parts = event_text(row.entry.event), facts_text({**row.entry.facts, "ceremony": ""})
     return ": ".join(filter(None, parts))
 
 

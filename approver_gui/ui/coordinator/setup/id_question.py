@@ -90,9 +90,9 @@ class NewIdDialog(TaskDialog):
         self._plan = plan
         text = tr(
             "AWS gives a restored cluster a new ID. Enter it only if that cluster replaces"
-            " {cluster}. Connect to a trial restore as a separate cluster instead."
+            " this one. Connect to a trial restore as a separate cluster instead."
         )
-        self.note(text.format(cluster=plan.target.cluster_id))
+        self.note(text)
         self.new_id = self.field(tr("New cluster ID"), QLineEdit())
 
     def missing_input(self) -> str:

@@ -3,7 +3,9 @@
 
 from PySide6.QtWidgets import QMessageBox
 
+from approver_gui.journal import JournalEvent
 from approver_gui.ui.approver.inbox.dialogs import OperationDialog
+from approver_gui.ui.journal.page import PendingApprovalsDialog
 from tests.flows.approving.operation import a_sheet, key_token, write_token
 from tests.ui.approver.requests import first_inbox_row, inbox_states
 from tests.ui.coordinator.chosen_files import OLD
@@ -28,6 +30,15 @@ def closing_question(approver):
     approver.when_modal(QMessageBox, lambda box: texts.append(box.text()))
     approver.click(dialog.primary)
     return texts[0]
+
+
+def test_approval_without_a_receipt_is_listed_by_its_file_name(approver):
+    approve(approver, OLD)
+    approver.select_page(2)
+    approver.click(approver.controller.journal.show_pending)
+    rows = approver.dialog(PendingApprovalsDialog).table.model()
+    (signed,) = (it for it in approver.entries() if it.event == JournalEvent.TOKEN_SIGNED)
+    assert rows.index(0, 3).data() == signed.facts["payload_name"]
 
 
 def test_closing_a_payment_file_gives_no_advice_on_rejecting(approver):

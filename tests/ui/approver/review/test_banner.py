@@ -5,7 +5,7 @@ from dataclasses import replace
 
 import pytest
 from PySide6.QtCore import QRect
-from PySide6.QtWidgets import QApplication
+from PySide6.QtWidgets import QApplication, QPushButton
 
 from approver_gui.flows.approving.replies import signed_rejection
 from approver_gui.signing.checks import doubt, note, stop
@@ -60,6 +60,13 @@ def test_changed_account_is_followed_by_its_explanation_and_instruction(approver
     assert str(HARMLESS.words) in further
     assert further[-1].startswith("Payees that you need to verify")
     assert str(EARLIER.words) in visible_text(banner.notes)
+
+
+def test_each_check_is_linked_once(approver):
+    open_changed_account(approver)
+    links = approver.page.review.warning.findChildren(QPushButton)
+    texts = [link.text() for link in links if link.isVisible()]
+    assert [text for text in texts if "S10" in text] == ["Help: S10"]
 
 
 def test_colleagues_rejection_has_its_own_panel(approver):

@@ -220,7 +220,7 @@ def test_list_of_folders_to_watch_is_updated_when_drives_change(at):
     assert names() == ["No folder", "stick", "Choose a folder..."]
     at.page.watch.watch = replace(at.page.watch.watch, is_crowded=True)
     at.page._render_watched()
-    assert "so some are not read" in note.text()
+    assert "so some are not read. Use a folder with fewer files." in note.text()
     watch.activated.emit(0)
     at.settle()
     assert at.page.watch.watch is None

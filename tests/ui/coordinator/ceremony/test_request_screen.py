@@ -42,6 +42,7 @@ def test_reviews_of_a_request_are_collected_and_kept_after_its_token_expires(win
     (stored,), stage, page = show_request(window), window.stage, window.page
     view = page.request_view
     assert view.title.text() == "payment-0042.json"
+    assert "user1 (you)" in visible_text(view)
     assert view.headline.text() == "Send the operation to the approvers"
     assert view.steps.isVisible()
     assert not view.clock.isVisible()

@@ -9,7 +9,7 @@ from pathlib import Path
 from threading import Event
 
 import pytest
-from PySide6.QtWidgets import QApplication, QMessageBox
+from PySide6.QtWidgets import QApplication, QLabel, QMessageBox
 
 from approver_gui.coins.transactions import finish_transaction, key_addresses
 from approver_gui.flows.approving.code_exchange import CodeContent
@@ -156,6 +156,15 @@ def test_signing_form_offers_to_switch_to_the_transaction_form(window, data):
     assert window.form.isVisible()
     assert window.form.file.text().startswith("unsigned")
     assert page.missing.text() == "Choose the network."
+
+
+def test_stop_is_visible_without_scrolling_in_a_small_window(qtbot, logged_in_ui):
+    window = TransactionWindow(logged_in_ui)
+    window.operation.window().resize(1024, 600)
+    window.prepare(ethereum_payment(NOBODY), "eip155:1", "burn.txt")
+    labels = window.operation.approver_preview.findChildren(QLabel)
+    stop = next(label for label in labels if "will be lost" in label.text())
+    qtbot.waitUntil(lambda: stop.visibleRegion().boundingRect() == stop.rect(), timeout=5000)
 
 
 def test_stop_requires_a_reason_before_signing_even_if_the_key_needs_no_approvals(logged_in_ui):

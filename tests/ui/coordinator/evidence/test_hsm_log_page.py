@@ -97,6 +97,14 @@ def test_matching_audit_log_and_journal_events_share_a_row(filled):
     assert "only in the HSM's audit log: 2." in visible_text(filled.findings)
 
 
+def test_journal_column_leaves_the_ceremony_id_to_the_details(coordinator_ui, page):
+    ceremony = coordinator_ui.request()
+    open_log(coordinator_ui, page, event(coordinator_ui, 0, LOGIN, "user1"))
+    entries = " ".join(column(page.rows, 4))
+    assert "token issued" in entries
+    assert ceremony.id not in entries
+
+
 def test_clean_log_gives_its_result_first_and_clock_figures_on_request(coordinator_ui, page):
     with coordinator_ui.bot.waitSignal(page.status_changed) as announced:
         open_log(coordinator_ui, page, event(coordinator_ui, 0, LOGIN, "user1"))

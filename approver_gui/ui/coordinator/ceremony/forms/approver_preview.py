@@ -89,12 +89,13 @@ class ApproverPreview(QWidget):
         self.content = ContentView()
         self.content.setMinimumHeight(scaled(_CONTENT_HEIGHT))
         self._facts = vbox()
+        self._stops = vbox()  # above the headline, so that a small window shows them
         self._findings = vbox()
         self.checksum = _ChecksumCard()
         self.full = button(tr("Full preview"), self._unfold, role="link")
         self._is_unfolded = False
         self._summary = widget_of(vbox(None, self.headline, self._facts, spacing=10))
-        parts = (self._summary, self._findings, self.checksum, self.content)
+        parts = (self._stops, self._summary, self._findings, self.checksum, self.content)
         body = vbox(None, *parts, hbox(self.full, None), None, spacing=10)
         self._body = widget_of(body)
         self._caption = Label(role="strong")
@@ -181,6 +182,7 @@ class ApproverPreview(QWidget):
     def _show(self, preview: DraftPreview | None) -> None:
         self.preview = preview
         clear(self._facts)
+        clear(self._stops)
         clear(self._findings)
         if preview is None:
             return
@@ -197,7 +199,8 @@ class ApproverPreview(QWidget):
                 continue  # The checksum's card has the advice for the coordinator.
             if finding.mark != "good" and finding not in self.content.row_warnings:
                 panel = MessagePanel(finding.mark, message=translate(finding.words))
-                self._findings.addWidget(panel.link_checks([finding.check_id]))
+                layout = self._stops if finding.verdict is Verdict.STOP else self._findings
+                layout.addWidget(panel.link_checks([finding.check_id]))
 
     def _unfold(self) -> None:
         self._is_unfolded = True
