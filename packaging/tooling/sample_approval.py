@@ -59,9 +59,7 @@ class Rehearsal:
             clock=clock,
         )
         context.has_backups = True
-        self.controller = ApproverController(
-            self.window, context, self.journal, lambda: Airgap(())
-        )
+        self.controller = ApproverController(self.window, context, lambda: Airgap(()))
 
     def make_key(self) -> None:
         """Generate the rehearsal key using the dialog."""

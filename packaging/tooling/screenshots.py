@@ -192,11 +192,9 @@ def _now() -> datetime:
     return datetime.now(UTC)
 
 
-def _open_approver(
-    context: ApproverContext, journal: Journal
-) -> tuple[MainWindow, ApproverController]:
+def _open_approver(context: ApproverContext) -> tuple[MainWindow, ApproverController]:
     window = MainWindow()
-    controller = ApproverController(window, context, journal, lambda: Airgap(()))
+    controller = ApproverController(window, context, lambda: Airgap(()))
     window.show()
     return window, controller
 
@@ -210,7 +208,7 @@ def _open_new_home(
     context = ApproverContext(
         places=places, settings=settings, store=session.user.store, journal=journal, clock=_now
     )
-    return _open_approver(context, journal)
+    return _open_approver(context)
 
 
 def show_welcome(camera: Camera, folder: Path, settings: Settings) -> None:
@@ -225,7 +223,7 @@ def show_welcome(camera: Camera, folder: Path, settings: Settings) -> None:
         journal=journal,
         clock=lambda: SAMPLE_TIME,
     )
-    window, controller = _open_approver(context, journal)
+    window, controller = _open_approver(context)
     camera.driver.wait(lambda: context.keys_known, "the list of keys")
     camera.take("welcome", window)
     sample = (resources() / "samples" / "user-service.unsigned.json").read_text("utf-8")
@@ -345,7 +343,7 @@ class CeremonyTour:
             clock=_now,
         )
         self.context = context
-        self.approver, controller = _open_approver(context, user.journal)
+        self.approver, controller = _open_approver(context)
         self.page = controller.approve
         self.passphrase = user.passphrase().reveal().decode()
         self.guide = LockedKeyGuide(session, self.approver, context, settings)

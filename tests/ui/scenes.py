@@ -150,8 +150,8 @@ def every_payment_scene(stage: Stage, size: tuple[int, int]) -> Iterator[Scene]:
     window, file_name = stage.window, ("officer_of_the_north_east_1", ".pem")
     yield from dialogs_opened_by(
         stage,
-        stage.page.read_code,
-        lambda: stage.page._inbox.show_operation(stage.page.finder.inbox.rows[0]),
+        stage.page.inbox_steps.read_code,
+        lambda: stage.page.inbox_steps.show_operation(stage.page.finder.inbox.rows[0]),
         lambda: UnlistedFilesDialog([say("This file is damaged.")] * 40, window).open(),
         lambda: PracticeEndDialog("", window).open(),
         stage.controller.keys.use_card,

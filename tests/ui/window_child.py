@@ -35,7 +35,7 @@ def make() -> MainWindow:
     context = ApproverContext(
         places=PLACES, settings=SETTINGS, store=store, journal=journal, clock=clock
     )
-    ApproverController(window, context, journal, lambda: Airgap(()))
+    ApproverController(window, context, lambda: Airgap(()))
     return window
 
 

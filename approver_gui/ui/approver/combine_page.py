@@ -9,7 +9,7 @@ from functools import partial
 from itertools import count
 from pathlib import Path, PurePath
 
-from PySide6.QtCore import Qt, Signal
+from PySide6.QtCore import QSignalBlocker, Qt, Signal
 from PySide6.QtGui import QKeySequence, QShortcut, QShowEvent
 from PySide6.QtWidgets import QApplication, QLineEdit, QPushButton, QWidget
 
@@ -28,7 +28,6 @@ from approver_gui.flows.merging.input_files import InputFile, InputKind, problem
 from approver_gui.flows.merging.roster_requirement import KEY_LIST_EXAMPLE, RosterRequiredError
 from approver_gui.flows.merging.session import KEY_KINDS, CombineSession, CombineState
 from approver_gui.flows.user_files import free_name, write_file
-from approver_gui.journal import Journal
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.token_file import ServiceToken
 from approver_gui.system import IS_WINDOWS
@@ -220,10 +219,11 @@ class CombinePage(FileDropPage):
     tokens_opened = Signal(object)  # carries the paths to review
     review_asked = Signal(object, object)  # carries a path and the token that was read from it
 
-    def __init__(self, context: ApproverContext, journal: Journal) -> None:
+    def __init__(self, context: ApproverContext) -> None:
         super().__init__()
         self._context = context
-        self._session = CombineSession(journal, context.places, context.clock)  # for the worker
+        # Only the worker uses the session.
+        self._session = CombineSession(context.journal, context.places, context.clock)
         self._state = self._session.state
         self._pending: object = None  # the last change, until it has been counted
         self._has_saved = False
@@ -361,13 +361,15 @@ class CombinePage(FileDropPage):
             data = text.encode(errors="replace")
             pasted_s = self._context.clock().timestamp()
 
-            def pasted(listed: Sequence[InputFile]) -> list[InputFile]:
-                taken = {file.name for file in listed}
+            version_label = _version_label()
+
+            def add_pasted() -> None:
+                taken = {file.name for file in self._session.state.files}
                 labels = (template.format(number=number) for number in count(1))
                 label = next(label for label in labels if label not in taken)
-                return [InputFile(label, data, modified_s=pasted_s)]
+                self._session.add([InputFile(label, data, modified_s=pasted_s)], version_label)
 
-            self._add(pasted)
+            self._change(add_pasted)
 
     def choose_files(self) -> None:
         self.add_files(self.ask_for_files(tr("Add files")))
@@ -375,11 +377,6 @@ class CombinePage(FileDropPage):
     def ask_for_files(self, title: str) -> Sequence[Path]:
         start = self._state.folder or next(iter(self._context.drives()), None)
         return ask_files(self, title, start)
-
-    def _add(self, read: Callable[[Sequence[InputFile]], Sequence[InputFile]]) -> None:
-        session = self._session
-        version_label = _version_label()
-        self._change(lambda: session.add(read(session.state.files), version_label))
 
     def _remove(self, name: str) -> None:
         self.add.setFocus()
@@ -501,10 +498,9 @@ class CombinePage(FileDropPage):
         self.details.setVisible(result is not None and result.sheet is None)
         self.save.setText(tr("Save combined file..."))
         self.save.setEnabled(result is not None and result.can_save(with_unverified=True))
-        self.need.blockSignals(True)
         need = state.need or self._remembered_need(state) or USUAL_QUORUM
-        self.need.setValue(result.tally.needed if result else need)
-        self.need.blockSignals(False)
+        with QSignalBlocker(self.need):
+            self.need.setValue(result.tally.needed if result else need)
         if result is None:
             return
         token = result.tally.original
@@ -622,10 +618,8 @@ class CombinePage(FileDropPage):
         result = self._state.result
         token = result.tally.original if isinstance(result, Combination) else None
         issued = meaning(token).issued_at if token else None
-        self.countdown.setVisible(issued is not None)
+        self.countdown.show_age(issued, now)
         self._ticking.turn(on=self._state.selection.original is not None)
-        if issued:
-            self.countdown.show_age(issued, now)
 
 
 def _describe_count(result: Combination) -> str:

@@ -4,7 +4,7 @@
 from collections.abc import Iterator
 from itertools import groupby
 
-from PySide6.QtCore import QBuffer, QIODevice, QLocale, Qt, QUrl
+from PySide6.QtCore import QLocale, Qt, QUrl
 from PySide6.QtGui import (
     QColor,
     QFont,
@@ -25,6 +25,7 @@ from PySide6.QtGui import (
 )
 
 from approver_gui.flows.manual import HelpSection, picture_path
+from approver_gui.ui.controls.pdf import painted_pdf
 from approver_gui.ui.controls.theme import (
     LIGHT,
     SIZES,
@@ -286,12 +287,8 @@ def print_section(section: HelpSection, device: QPagedPaintDevice) -> None:
 
 
 def section_as_pdf(section: HelpSection, paper: QPageSize) -> bytes:
-    buffer = QBuffer()
-    buffer.open(QIODevice.OpenModeFlag.WriteOnly)
-    writer = QPdfWriter(buffer)
-    writer.setPageSize(paper)
-    writer.setTitle(section.title)
-    writer.setCreator("Approver GUI")
-    print_section(section, writer)
-    del writer  # the PDF is complete only once the writer is destroyed
-    return bytes(buffer.data().data())
+    def paint(writer: QPdfWriter) -> None:
+        writer.setPageSize(paper)
+        print_section(section, writer)
+
+    return painted_pdf(section.title, paint)

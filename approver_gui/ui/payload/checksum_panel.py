@@ -194,10 +194,9 @@ class ChecksumPanel(Surface):
         self._render_result()
 
     def show_progress(self, update: HashingProgress) -> None:
-        percent = 100 * update.done // max(update.size, 1)
         message = tr("Reading {file}: {percent} %")
-        self._reading.show_text(message.format(file=update.name, percent=percent))
-        self.progress.setValue(percent)
+        self._reading.show_text(message.format(file=update.name, percent=update.percent))
+        self.progress.setValue(update.percent)
         self.notice.hide()
         self._busy.show()
         self._render_result()

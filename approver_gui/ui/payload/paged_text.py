@@ -3,6 +3,7 @@
 
 from collections.abc import Callable
 
+from PySide6.QtCore import QSignalBlocker
 from PySide6.QtWidgets import QWidget
 
 from approver_gui.payloads.display import TAB_WIDTH, escape_lines, hex_lines
@@ -86,10 +87,9 @@ class PagedText(QWidget):
 
     def _show_pages(self, count: int, page_text: Callable[[int], str]) -> None:
         self._page_text = page_text
-        self.page.blockSignals(True)
-        self.page.setRange(1, max(count, 1))
-        self.page.setValue(1)
-        self.page.blockSignals(False)
+        with QSignalBlocker(self.page):
+            self.page.setRange(1, max(count, 1))
+            self.page.setValue(1)
         self._count.show_text(tr("of {count}").format(count=count))
         self._controls.setVisible(count > 1)
         self._render()

@@ -46,7 +46,7 @@ def test_matching_receipt_is_recorded_and_clears_pending_approval(approver, sour
     dialog.close()
     approver.select_page(0)
     if source == "code":
-        approver.page.read_code()
+        approver.page.inbox_steps.read_code()
         approver.dialog(ReadCodeDialog).take_texts(split(pack_files({"r.json": data})).texts)
         approver.settle()
     else:

@@ -33,7 +33,7 @@ def test_only_disks_are_offered_and_no_mount_is_accessed(tmp_path, silence):
 def test_silent_folder_is_named_while_other_files_are_signed(approver, tmp_path, silence):
     (share := tmp_path / "share").mkdir()
     page = approver.page
-    page.use_folder(share)
+    page.inbox_steps.use_folder(share)
     poll(approver)
     silence(share)
     send_operation(approver, "march")

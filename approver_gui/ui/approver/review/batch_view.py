@@ -98,9 +98,8 @@ class ChecksumListEntry(QWidget):
         self.notice.setVisible(bool(text))
 
     def show_progress(self, update: HashingProgress) -> None:
-        percent = 100 * update.done // max(update.size, 1)
         message = tr("Reading {file}: {percent} %")
-        self.show_notice(message.format(file=update.name, percent=percent), "clock")
+        self.show_notice(message.format(file=update.name, percent=update.percent), "clock")
 
     def _choose(self) -> None:
         if path := ask_file(self, tr("Choose the author's checksum list")):
@@ -169,9 +168,7 @@ class BatchReviewView(QWidget):
         self.show_time(now)
 
     def show_time(self, now: datetime) -> None:
-        self.countdown.setVisible(self._issued is not None)
-        if self._issued:
-            self.countdown.show_age(self._issued, now)
+        self.countdown.show_age(self._issued, now)
 
     def set_comparing(self, is_comparing: bool) -> None:
         self.is_comparing = is_comparing

@@ -3,8 +3,8 @@
 
 from datetime import datetime
 
-from PySide6.QtCore import QEvent, QRect, QSize, Qt, Signal
-from PySide6.QtGui import QHideEvent, QKeyEvent, QResizeEvent
+from PySide6.QtCore import QRect, QSize, Qt, Signal
+from PySide6.QtGui import QHideEvent, QKeyEvent, QResizeEvent, QShowEvent
 from PySide6.QtWidgets import QWidget
 
 from approver_gui.errors import ApproverError
@@ -192,9 +192,7 @@ class ConfirmationView(QWidget):
 
     def show_time(self, now: datetime) -> None:
         """Show the time until the token expires."""
-        self.countdown.setVisible(self._issued is not None)
-        if self._issued:
-            self.countdown.show_age(self._issued, now)
+        self.countdown.show_age(self._issued, now)
 
     def start_reading(self) -> None:
         """Focus the passphrase field if there is one. The Approve button is never focused."""
@@ -333,10 +331,9 @@ class ConfirmationView(QWidget):
         super().resizeEvent(event)
         self._place_card()
 
-    def event(self, event: QEvent) -> bool:
-        if event.type() == QEvent.Type.Show:
-            self._place_card()
-        return super().event(event)
+    def showEvent(self, event: QShowEvent) -> None:
+        super().showEvent(event)
+        self._place_card()
 
     def _place_card(self) -> None:
         """Centre the card in the view.

@@ -91,10 +91,8 @@ class DecisionBar(EdgeFrame):
 
     def show_time(self, issued: datetime | None, until: datetime | None, now: datetime) -> None:
         """Show the countdown of a token issued at ``issued``, or a request's expiry."""
-        self.countdown.setVisible(issued is not None)
+        self.countdown.show_age(issued, now)
         self._open_time.setVisible(until is not None)
-        if issued:
-            self.countdown.show_age(issued, now)
         if until:
             text = tr("Open for review until {time}.")
             if now >= until:

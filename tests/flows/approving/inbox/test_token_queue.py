@@ -30,7 +30,7 @@ def test_queue_keeps_files_in_order_without_duplicates():
 
 
 def test_adding_a_decided_file_again_resets_it_to_waiting():
-    decided = QUEUE.select(1).decide(FileOutcome.REJECTED)
+    decided = QUEUE.select(1).decide(FileOutcome.REJECTED, TWO)
     waits = FileOutcome.WAITING
     assert [item.outcome for item in decided.items] == [waits, FileOutcome.REJECTED, waits]
     again = decided.add([TWO])
@@ -38,18 +38,18 @@ def test_adding_a_decided_file_again_resets_it_to_waiting():
 
 
 def test_next_waiting_file_is_searched_from_current_and_wraps_around():
-    assert QUEUE.select(1).decide(FileOutcome.APPROVED).next_waiting == 2
-    last = QUEUE.select(2).decide(FileOutcome.APPROVED)
+    assert QUEUE.select(1).decide(FileOutcome.APPROVED, TWO).next_waiting == 2
+    last = QUEUE.select(2).decide(FileOutcome.APPROVED, THREE)
     assert last.next_waiting == 0
-    middle = last.select(0).decide(FileOutcome.UNREADABLE)
+    middle = last.select(0).decide(FileOutcome.UNREADABLE, ONE)
     assert middle.next_waiting == 1
-    done = middle.select(1).decide(FileOutcome.REJECTED)
+    done = middle.select(1).decide(FileOutcome.REJECTED, TWO)
     assert (done.next_waiting, done.waiting) == (None, 0)
 
 
 def test_full_queue_accepts_only_files_that_it_already_contains():
     many = [Path(f"{number}.json") for number in range(MAX_FILES)]
-    full = TokenQueue().add(many).select(0).decide(FileOutcome.APPROVED)
+    full = TokenQueue().add(many).decide(FileOutcome.APPROVED, many[0])
     with pytest.raises(RefusedError, match=f"{MAX_FILES + 1} files"):
         full.add([ONE])
     again = full.add([many[0]])

@@ -226,7 +226,7 @@ def test_qr_code_is_shown_on_request_or_at_once_for_a_scanned_token(approver):
     done.show_code.click()
     assert not done.code.isVisible()
     approver.click(done.next)
-    approver.page.read_code()
+    approver.page.inbox_steps.read_code()
     files = pack_files({"t.json": a_file(a_token(requester="bob"))})
     approver.dialog(ReadCodeDialog).take_texts(split(files).texts)
     approver.bot.waitUntil(approver.page.review.isVisible)
@@ -306,7 +306,7 @@ def test_todays_token_opens_under_yesterdays_name(approver, way, is_signed):
     newer = a_token(requester="eve")
     path = approver.write_file(newer)
     if way == "row":
-        page.use_folder(path.parent)
+        page.inbox_steps.use_folder(path.parent)
         page.show_list()
         approver.settle()
         rows = {it.file.digest: it for it in page.finder.inbox.rows if it.file}
