@@ -93,6 +93,11 @@ class ClusterDescription:
     security_group: str = ""  # its ID, such as sg-0abc1234
 
     @property
+    def remaining_hsms(self) -> tuple[HsmDescription, ...]:
+        """The HSMs that are neither deleted nor being deleted."""
+        return tuple(hsm for hsm in self.hsms if not hsm.state.startswith("DELETE"))
+
+    @property
     def is_initialised(self) -> bool:
         """Whether the cluster's certificates or state show that it is initialised.
 

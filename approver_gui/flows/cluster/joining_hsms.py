@@ -95,8 +95,7 @@ class HsmWatch:
 
 
 def _count(cluster: ClusterDescription | None) -> int:
-    hsms = cluster.hsms if cluster else ()
-    return sum(not hsm.state.startswith("DELETE") for hsm in hsms)
+    return len(cluster.remaining_hsms) if cluster else 0
 
 
 def joining_error() -> RefusedError:

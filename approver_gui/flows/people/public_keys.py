@@ -106,7 +106,6 @@ def review_keys(
     """Return the changes that trusting the files would cause in the stored roster ``old``."""
     unique = tuple({(it.key, it.user_id or it.name): it for it in files}.values())
     users = shown(state, old).members
-    members = {user.user_id: user for user in old.members}
     by_id = {user.user_id: user for user in users}
     obstacle = None
     new = old
@@ -119,9 +118,7 @@ def review_keys(
             obstacle = message.format(user=user.username)
         else:
             chosen.add(user.user_id)
-            if user.user_id not in members:
-                new = replace(new, members=(*new.members, RosterUser(user.username, user.role)))
-            new = new.with_key(user.user_id, file.key)
+            new = new.including(user.username, user.role).with_key(user.user_id, file.key)
     review = compare_rosters(old, new, state)
     held = []
     for user_id in sorted(review.proposed.to_be_named):

@@ -63,7 +63,7 @@ class RosterReview:
 
     def member(self, user_id: str, *, new: bool) -> RosterUser | None:
         roster = self.proposed.new if new else self.old
-        return next((member for member in roster.members if member.user_id == user_id), None)
+        return roster.member(user_id)
 
 
 def shown(state: CoordinatorState, stored_roster: Roster) -> Roster:
@@ -102,7 +102,8 @@ class RosterChanges:
     ) -> RosterReview:
         """Return the changes that trusting a PEM public key file would cause."""
         key = parse_public_pem(read_file(path, MAX_PEM_BYTES))
-        old, base = self._with(member)
+        old = self._roster_file.load()
+        base = old.including(member.username, member.role)
         if any(user.user_id == member.user_id and user.key == key for user in base.members):
             message = say("{path} contains the key that the roster already has for {user}.")
             raise RefusedError(
@@ -149,7 +150,7 @@ class RosterChanges:
         return self._counted(flow)
 
     def name_person(self, member: RosterUser, person: str, flow: CoordinatorFlow) -> Roster:
-        _, base = self._with(member)
+        base = self._roster_file.load().including(member.username, member.role)
         stored = next(user for user in base.members if user.user_id == member.user_id)
         shortened = person.strip()[:MAX_PERSON_CHARACTERS]
         if self._roster_file.cluster:  # Otherwise the policy cannot be given a number.
@@ -186,14 +187,6 @@ class RosterChanges:
 
     def export(self, path: Path) -> None:
         self._roster_file.export(path)
-
-    def _with(self, member: RosterUser) -> tuple[Roster, Roster]:
-        """Return the stored roster, and a version of it that includes the given user."""
-        old = self._roster_file.load()
-        if any(user.user_id == member.user_id for user in old.members):
-            return old, old
-        new = RosterUser(member.username, member.role)
-        return old, replace(old, members=(*old.members, new))
 
     def _keep(self, roster: Roster, flow: CoordinatorFlow) -> Roster:
         self._roster_file.save(roster)

@@ -337,7 +337,7 @@ class RehearsalCluster:
         """
         self.setup.set_quorum_values(self._login(ADMIN))
         change = self.setup.begin_user_value(self._login(ADMIN))
-        change.add([(name, approve(name, change.token_file)) for name in ADMINS])
+        change.take([(name, approve(name, change.ceremony.original)) for name in ADMINS])
         return self.setup.finish_user_value()
 
     def register(self, username: str, sign: Signed) -> SetupFacts:

@@ -122,7 +122,6 @@ if TYPE_CHECKING:
 # --- The working folder ------------------------------------------------------------------
 
 SIGNED = "CustomerHsmCertificate.crt"
-ISSUER = ISSUER_FILE_NAME
 CONFIG_FILE = "wishes.json"
 
 
@@ -137,7 +136,7 @@ class ClusterFolder:
         self.path = path
         self.cluster_id = cluster_id
         self.signed_place = path / f"{cluster_id}_{SIGNED}"
-        self.issuer_place = path / ISSUER
+        self.issuer_place = path / ISSUER_FILE_NAME
         self._clock = clock
 
     def place(self, what: CertificateRole | RootOwner) -> Path:
@@ -415,8 +414,7 @@ class ClusterInfo:
 
     def _listed_hsms(self) -> int:
         """Return the number of HSMs that AWS last listed, or 0 if it is unknown."""
-        hsms = self.described.hsms if self.described else ()
-        return sum(not hsm.state.startswith("DELETE") for hsm in hsms)
+        return len(self.described.remaining_hsms) if self.described else 0
 
     def known_keys(self) -> KnownKeys:
         recognition = self.services.recognition

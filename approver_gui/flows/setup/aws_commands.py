@@ -16,11 +16,11 @@ import shlex
 from dataclasses import dataclass
 from pathlib import Path
 
-from approver_gui.cluster.certificates import FILE_NAMES
+from approver_gui.cluster.certificates import FILE_NAMES, ISSUER_FILE_NAME
 from approver_gui.cluster.port import BEFORE, CertificateRole
 from approver_gui.errors import RefusedError
 from approver_gui.flows.cluster.cluster_connection import AWS_ID
-from approver_gui.flows.setup.action_base import ISSUER, SIGNED
+from approver_gui.flows.setup.action_base import SIGNED
 from approver_gui.text import Sentence, say
 
 
@@ -121,7 +121,7 @@ def initialise(where: AwsLocation, cluster_id: str) -> Instruction:
     args = (
         *("--cluster-id", checked_id(cluster_id)),
         *("--signed-cert", f"file://{cluster_id}_{SIGNED}"),
-        *("--trust-anchor", f"file://{ISSUER}"),
+        *("--trust-anchor", f"file://{ISSUER_FILE_NAME}"),
     )
     return Instruction(
         say("Initialise the cluster"),
@@ -156,11 +156,7 @@ def _fetch(where: AwsLocation, cluster_id: str, part: CertificateRole) -> str:
 
 def describe_line(where: AwsLocation, cluster_id: str, query: str) -> str:
     filters = ("--filters", f"clusterIds={checked_id(cluster_id)}")
-    return aws_line(where, "describe-clusters", *filters, *query_args(query))
-
-
-def query_args(query: str) -> tuple[str, ...]:
-    return ("--query", query, "--output", "text")
+    return aws_line(where, "describe-clusters", *filters, "--query", query, "--output", "text")
 
 
 def change_line(where: AwsLocation, *args: str) -> str:

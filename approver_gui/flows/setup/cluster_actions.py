@@ -136,8 +136,6 @@ def _terminal_state_error(last: ClusterDescription) -> RefusedError:
 
 # --- Deleting a cluster ---
 
-_DELETED = "DELETED"
-_DELETING = "DELETE_IN_PROGRESS"
 AT_WORK = "_IN_PROGRESS"
 """The suffix of the states in which a cluster or an HSM is being changed."""
 
@@ -240,14 +238,14 @@ class TearDown:
 
 
 def _existing_hsms(described: ClusterDescription) -> tuple[HsmDescription, ...]:
-    return tuple(hsm for hsm in described.hsms if hsm.state != _DELETED)
+    return tuple(hsm for hsm in described.hsms if hsm.state != AwsClusterState.DELETED)
 
 
 def _is_settled(described: ClusterDescription) -> bool:
     """Return whether AWS is ready for the next deletion, or nothing is left to delete."""
     if described.state in (AwsClusterState.DELETED, AwsClusterState.DELETING):
         return True
-    deleting = any(hsm.state == _DELETING for hsm in described.hsms)
+    deleting = any(hsm.state == AwsClusterState.DELETING for hsm in described.hsms)
     return not (is_at_work(described) or deleting)
 
 

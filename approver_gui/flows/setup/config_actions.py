@@ -15,6 +15,7 @@ from approver_gui.errors import (
     HsmUnreachableError,
     RefusedError,
 )
+from approver_gui.flows.approving.profiles.setup_test_file import setup_test
 from approver_gui.flows.ceremony.model import wrong_state_error
 from approver_gui.flows.ceremony.operations.checks import was_extractable_quorum_key
 from approver_gui.flows.ceremony.operations.kinds import KeyKind, NewKeyConfig
@@ -35,7 +36,6 @@ from approver_gui.flows.setup.hsm_commands import (
     ConfiguredKey,
     ToolResult,
     extractable,
-    rehearsal_payload,
 )
 from approver_gui.flows.setup.login import Login
 from approver_gui.hsm.answers import Key
@@ -153,9 +153,8 @@ class ConfigActions(ClusterInfo):
 
     def hsm_addresses(self) -> tuple[str, ...]:
         """Return the addresses that AWS lists, without HSMs that are being deleted."""
-        hsms = self.described.hsms if self.described else ()
-        listed = [hsm.address for hsm in hsms if not hsm.state.startswith("DELETE")]
-        return tuple(address for address in listed if _is_address(address))
+        hsms = self.described.remaining_hsms if self.described else ()
+        return tuple(hsm.address for hsm in hsms if _is_address(hsm.address))
 
     def _with_other_hsms(self, address: str) -> str:
         """Return all HSM addresses, or only ``address`` if AWS does not list it."""
@@ -359,7 +358,7 @@ class ConfigActions(ClusterInfo):
     def rehearsal_file(self) -> Path:
         """Write the rehearsal file for this cluster if necessary, and return its path."""
         self._known_key()
-        name, data = rehearsal_payload(self.cluster_id, self.services.clock())
+        name, data = setup_test(self.cluster_id, self.services.clock())
         path = self.files.path / name
         existing = self.files.read(path)
         written = rehearsal_digests(self.entries())
@@ -371,7 +370,7 @@ class ConfigActions(ClusterInfo):
 
     def begin_first_signature(
         self, owner: Login, kind: KeyKind
-    ) -> signed_steps.FirstSignatureFlow | Sentence:
+    ) -> signed_steps.OpenCeremony | Sentence:
         """Request the rehearsal signature's token, or sign immediately if none is needed."""
         file = self.rehearsal_file()
         journal = self.services.journal

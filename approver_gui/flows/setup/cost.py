@@ -17,13 +17,12 @@ from datetime import datetime, timedelta
 from decimal import ROUND_HALF_UP, Decimal, InvalidOperation
 from enum import Enum
 
-from approver_gui.cluster.port import ClusterDescription
+from approver_gui.cluster.port import AwsClusterState, ClusterDescription
 from approver_gui.flows.setup.cluster_actions import LISTED_BY
 from approver_gui.journal import Entry, JournalEvent
 from approver_gui.settings import HIGHEST_HSM_PRICE, Settings
 from approver_gui.text import Sentence, say, utc
 
-GONE = "DELETED"
 _HOUR = timedelta(hours=1)
 _CENT = Decimal("0.01")
 _SOURCE = say("AWS CloudHSM pricing page; check it for your region")
@@ -153,7 +152,11 @@ def spans_of(
     existing = created.keys() - gone.keys()
     created_at = None
     if described:
-        existing = {member.hsm_id for member in described.hsms if member.state != GONE}
+        existing = {
+            member.hsm_id
+            for member in described.hsms
+            if member.state != AwsClusterState.DELETED
+        }
         created_at = described.created_at
     spans: list[HsmSpan] = []
     known = existing | created.keys() | gone.keys()
@@ -179,7 +182,7 @@ def read_meter(
     entries = tuple(entries)
     spans, is_complete = spans_of(cluster_id, described, entries)
     is_known = described is not None or bool(spans) or not is_complete
-    if described and any(hsm.state != GONE for hsm in described.hsms):
+    if described and any(hsm.state != AwsClusterState.DELETED for hsm in described.hsms):
         is_known = any(span.until is None for span in spans)
     elif described:  # AWS may not list a new HSM yet
         created, gone = _hsm_times(cluster_id, entries)

@@ -8,13 +8,14 @@ from pathlib import Path
 from approver_gui.cluster import chains, issuing, reading
 from approver_gui.cluster.certificates import (
     FILE_NAMES,
+    ISSUER_FILE_NAME,
     ClusterCertificates,
     TrustedRoots,
     cluster_of,
     read_folder,
 )
 from approver_gui.errors import CertificateError, FileAccessError
-from approver_gui.flows.setup.action_base import ISSUER, SIGNED
+from approver_gui.flows.setup.action_base import SIGNED
 from approver_gui.flows.setup.authority_management import AuthorityManager
 from approver_gui.flows.setup.steps import findings_text
 from approver_gui.flows.user_files import (
@@ -109,7 +110,7 @@ def sign_and_save(
     refuse_secret_in(passphrase, (FILE_NAME, path.name))
     require_writable(path)
     issuer = manager.ca_info(authority).certificate
-    issuer_path = path.with_name(ISSUER)
+    issuer_path = path.with_name(ISSUER_FILE_NAME)
     if not (issuer_path.is_file() and read_file(issuer_path, reading.MAX_FILE_BYTES) == issuer):
         require_writable(issuer_path)
     signed = manager.sign_csr(

@@ -185,7 +185,7 @@ def request_registration(journal: Journal, doubt: KeyDoubt) -> None:
 
 def other_key_error(roster: Roster, user_id: str, fingerprint: bytes) -> RefusedError | None:
     """Return the error if a user who must register the roster's key has used another."""
-    member = next((it for it in roster.members if it.user_id == user_id), None)
+    member = roster.member(user_id)
     if member is None or member.key is None or member.key.fingerprint() == fingerprint:
         return None
     detail = say("The roster's key of {user} has these comparison words: {words}.")

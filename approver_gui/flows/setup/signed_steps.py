@@ -16,7 +16,7 @@ Source: AWS CloudHSM User Guide, "user change-quorum token-sign register".
 
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import ExitStack, suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from datetime import datetime
 from hashlib import sha256
 from itertools import product
@@ -69,7 +69,7 @@ from approver_gui.hsm.types import Service
 from approver_gui.journal import Journal, JournalEvent, Task
 from approver_gui.keys.loose_signatures import read_signatures
 from approver_gui.keys.pem import parse_public_pem
-from approver_gui.keys.roster import Roster, RosterUser
+from approver_gui.keys.roster import Roster
 from approver_gui.keys.signatures import diagnose
 from approver_gui.parsing.file_types import is_certificate
 from approver_gui.parsing.pem import is_key_like
@@ -78,7 +78,7 @@ from approver_gui.signing.checks import hidden_approval
 from approver_gui.signing.messages import Secret
 from approver_gui.signing.token_file import SIGNATURE_BYTES, RegistrationToken, with_signatures
 from approver_gui.text import Sentence, first_words, joined, say
-from approver_gui.tokens.approval_count import ApprovalCount, FileFinding
+from approver_gui.tokens.approval_count import FileFinding
 from approver_gui.tokens.codec import comparison_digest, digests, dump, parse
 from approver_gui.tokens.documents import read_document, subject_of
 from approver_gui.tokens.rejection import RejectionFile
@@ -414,20 +414,12 @@ class Registration:
 
     def _prove(self, key: rsa_key.PublicKey) -> None:
         roster = self._roster_file.load()
-        own = self._own(roster)
+        own = roster.member(self.user_id)
         if own and own.key == key and not own.proven_at:
             self._roster_file.save(roster.proved({self.user_id}, self._clock()), {self.user_id})
 
     def _with_key(self, roster: Roster, key: rsa_key.PublicKey) -> Roster:
-        if not self._own(roster):
-            member = RosterUser(self.username, self.role.value)
-            roster = replace(roster, members=(*roster.members, member))
-        return roster.with_key(self.user_id, key)
-
-    def _own(self, roster: Roster) -> RosterUser | None:
-        return next(
-            (member for member in roster.members if member.user_id == self.user_id), None
-        )
+        return roster.including(self.username, self.role.value).with_key(self.user_id, key)
 
     def _require_seen(self) -> None:
         seen = user_of(self._hsm.ask(ListUsers()), self.username, self.role.value)
@@ -486,10 +478,9 @@ class OpenCeremony:
     Only ``abort`` may be called from another thread.
     """
 
-    def __init__(self, flow: CoordinatorFlow, user_id: str, journal: Journal) -> None:
+    def __init__(self, flow: CoordinatorFlow, ceremony_id: str) -> None:
         self.flow = flow
-        self._ceremony_id = user_id
-        self._journal = journal
+        self._ceremony_id = ceremony_id
         self.executed: Ceremony | None = None  # set by ``finish``
         self.collector = ReplyCollector()
         self.clearance = decide((), "", ())  # It covers no objection until one is confirmed.
@@ -516,7 +507,7 @@ class OpenCeremony:
         original = self.ceremony.original
         together = self.attached()
         return sheets.write_token_files(
-            original, folder, self._journal, self._ceremony_id, together=together
+            original, folder, self.flow.session.journal, self._ceremony_id, together=together
         )
 
     def attached(self) -> AttachedFiles:
@@ -588,28 +579,17 @@ class UserQuorumChange(OpenCeremony):
     def __init__(
         self,
         flow: CoordinatorFlow,
-        user_id: str,
+        ceremony_id: str,
         value: int,
-        journal: Journal,
-        require_enough: Callable[[ClusterState], None] | None = None,
+        require_enough: Callable[[ClusterState], None],
     ) -> None:
-        super().__init__(flow, user_id, journal)
+        super().__init__(flow, ceremony_id)
         self.value = value
         self._require_enough = require_enough
-        self.token_file = self.ceremony.original
-        self.digest = self.ceremony.token.digest
-
-    @property
-    def tally(self) -> ApprovalCount:
-        return self.ceremony.tally
 
     @property
     def is_over(self) -> bool:
         return not self.ceremony.is_live
-
-    def add(self, files: Iterable[tuple[str, bytes]]) -> ApprovalCount:
-        add_returned(self.flow, (ReturnedFile(*it, self._ceremony_id, False) for it in files))
-        return self.tally
 
     def finish(self) -> Sentence:
         """Set the quorum value using the collected approvals, and end the session.
@@ -618,7 +598,7 @@ class UserQuorumChange(OpenCeremony):
         admin may have been locked or deleted, or lost their registered key through a password
         change.
         """
-        if self._require_enough and not self.is_over and not self.tally.missing:
+        if not self.is_over and not self.missing:
             state = self.flow.session.read_cluster_state()
             if isinstance(state, LoggedIn):
                 self._require_enough(state.cluster_state)
@@ -634,8 +614,7 @@ def begin_quorum_change(
     flow: CoordinatorFlow,
     admin: Login,
     value: int,
-    journal: Journal,
-    require_enough: Callable[[ClusterState], None] | None = None,
+    require_enough: Callable[[ClusterState], None],
 ) -> UserQuorumChange:
     """Log in with a new flow and request the token to set the ``user`` quorum value.
 
@@ -650,18 +629,12 @@ def begin_quorum_change(
     except BaseException:
         flow.session.close()
         raise
-    return UserQuorumChange(flow, state.ceremonies[-1].id, value, journal, require_enough)
+    return UserQuorumChange(flow, state.ceremonies[-1].id, value, require_enough)
 
 
 # --- The rehearsal signature: an ordinary ceremony that signs the set-up's test file ---
 
 _MAX_FILE_BYTES = 64 * 1024
-
-
-class FirstSignatureFlow(OpenCeremony):
-    """The ceremony for the rehearsal signature, while it waits for approvals."""
-
-    add = OpenCeremony.take
 
 
 def begin_first_signature(
@@ -672,7 +645,7 @@ def begin_first_signature(
     kind: KeyKind,
     file: Path,
     journal: Journal,
-) -> FirstSignatureFlow | Sentence:
+) -> OpenCeremony | Sentence:
     """Request the token for the rehearsal signature, using a new flow.
 
     Signs immediately if no approvals are needed. ``file`` must be the file written by
@@ -702,7 +675,7 @@ def begin_first_signature(
             return require_done(flow.run(operation).runs[-1].stage)
         ceremony_id = flow.request(operation).ceremonies[-1].id
         stack.pop_all()  # keep the session open, or the token becomes invalid
-    return FirstSignatureFlow(flow, ceremony_id, journal)
+    return OpenCeremony(flow, ceremony_id)
 
 
 # --- Matching files to a token ---

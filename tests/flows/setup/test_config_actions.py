@@ -14,6 +14,7 @@ from approver_gui.errors import (
     JournalError,
     RefusedError,
 )
+from approver_gui.flows.approving.profiles.setup_test_file import setup_test
 from approver_gui.flows.ceremony.operations.kinds import (
     KeyKind,
     key_cautions,
@@ -27,7 +28,6 @@ from approver_gui.flows.setup.hsm_commands import (
     HsmCommands,
     find,
     quorum_cautions,
-    rehearsal_payload,
     require_enough_proved,
     require_same,
 )
@@ -443,12 +443,12 @@ def test_proof_of_key_possession_on_another_cluster_does_not_count():
 
 
 def test_rehearsal_payload_identifies_itself_and_sanitises_cluster_id():
-    name, content = rehearsal_payload("cluster-abc234", NOW)
+    name, content = setup_test("cluster-abc234", NOW)
     assert name == "rehearsal-cluster-abc234.txt"
     assert content.startswith(b"This is a rehearsal.\n")
     assert b"Cluster: cluster-abc234\nTime: 2026-03-14T12:00:00Z\n" in content
     for cluster_id in ("", "../../etc/\n\x1b[31m", "\u00e4" * 300):
-        name, content = rehearsal_payload(cluster_id, NOW)
+        name, content = setup_test(cluster_id, NOW)
         assert not {"/", "\x1b"} & set(name)
         assert len(name) < 100
         assert content.count(b"\n") == 7

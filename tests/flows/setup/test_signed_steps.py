@@ -507,20 +507,20 @@ def change(quorum_env):
 
 def sign(value, *names):
     for name in names:
-        value.add([(f"{name}.json", approved(value.token_file, name, role="admin"))])
+        value.take([(f"{name}.json", approved(value.ceremony.original, name, role="admin"))])
 
 
 def test_user_quorum_value_is_set_with_two_approvals(quorum_env, change, tmp_path):
-    assert change.hand_out(tmp_path).digest == change.digest
+    assert change.hand_out(tmp_path).digest == change.ceremony.token.digest
     assert (change.ceremony.deadline.at - quorum_env.clock()).total_seconds() == 600
     assert not change.is_over
     sign(change, "officer1")
-    assert change.tally.missing == 1
+    assert change.missing == 1
     with pytest.raises(RefusedError):
         change.finish()
-    other = ("token.json", change.token_file), ("other.json", b"{}")
+    other = ("token.json", change.ceremony.original), ("other.json", b"{}")
     assert change.take(
-        [*other, ("2.json", approved(change.token_file, "officer2", role="admin"))]
+        [*other, ("2.json", approved(change.ceremony.original, "officer2", role="admin"))]
     )
 
     message = change.finish()
@@ -551,7 +551,9 @@ def test_usable_admins_are_recounted_before_the_quorum_value_is_set(quorum_env, 
 def test_user_quorum_change_ends_when_it_expires_or_is_cancelled(quorum_env, change):
     assert change.tick(quorum_env.clock())
     quorum_env.pass_time(600)
-    assert not change.take([("1.json", approved(change.token_file, *ADMINS, role="admin"))])
+    assert not change.take(
+        [("1.json", approved(change.ceremony.original, *ADMINS, role="admin"))]
+    )
     assert change.is_over
     assert quorum_env.all_sessions_closed()
     change = quorum_env.founding.begin_user_value(login("admin"), 2)
@@ -627,8 +629,8 @@ def test_first_signature_needs_the_approvals_required_by_key(
     assert coordinator.asked_for(requests.Sign) == 0
     begun = begin_signature(coordinator, tmp_path, label, kind)
     token = begun.hand_out(tmp_path).path.read_bytes()
-    assert not begun.add([("one.json", approved(token, "user1"))])
-    assert begun.add([("two.json", approved(token, "user2"))])
+    assert not begun.take([("one.json", approved(token, "user1"))])
+    assert begun.take([("two.json", approved(token, "user2"))])
     assert "signature" in str(begun.finish()).lower()
     assert coordinator.event_names().count("execution_done") == 1
 
@@ -650,7 +652,7 @@ def test_first_signature_raises_an_error_without_retrying_if_the_outcome_is_unkn
 ):
     coordinator.faults[requests.Sign] = fail_after(unknown_outcome())
     begun = begin_signature(coordinator, tmp_path)
-    begun.add([("both.json", approved(begun.ceremony.original, "user1", "user2"))])
+    begun.take([("both.json", approved(begun.ceremony.original, "user1", "user2"))])
     with pytest.raises(HsmOutcomeUnknownError):
         begun.finish()
     assert coordinator.asked_for(requests.Sign) == 1

@@ -95,11 +95,11 @@ def import_files(
     flow: CoordinatorFlow,
     portion: Sequence[FileToImport],
     now: datetime,
-    reviews: ReviewRequests | None = None,
-    replies: list[AddedReply] | None = None,
+    reviews: ReviewRequests | None,
     *,
-    updates: list[NoteUpdate] | None = None,
-    folder_contents: list[FileToImport] | None = None,
+    replies: list[AddedReply],
+    updates: list[NoteUpdate],
+    folder_contents: list[FileToImport],
 ) -> tuple[Mapping[str, NewEvents], Sequence[FileToImport]]:
     """Import one chunk of files, and append the replies to open requests to ``replies``.
 
@@ -110,7 +110,6 @@ def import_files(
     further files are the contents of any folders in the chunk. They are also appended to
     ``folder_contents``, so that the caller has them if adding another file raises an error.
     """
-    updates = [] if updates is None else updates
     notices: dict[str, list[CeremonyEvent]] = defaultdict(list)
     files: list[ReturnedFile] = []
     more: list[FileToImport] = []
@@ -135,8 +134,7 @@ def import_files(
             files.append(ReturnedFile(file.name, content, asked, is_found))
         else:
             more += [FileToImport(asked, path, is_found=True) for path in content]
-    if folder_contents is not None:
-        folder_contents += more
+    folder_contents += more
     _record_damaged(flow, portion, files, notes, reviews)
     delivery = Delivery()
     try:
@@ -145,8 +143,7 @@ def import_files(
         updates.append(_update_after_error(flow, files, delivery, notes))
         raise
     finally:
-        if replies is not None:
-            replies += delivery.replies
+        replies += delivery.replies
     for returned, verdict, sentence in delivery.notices:
         message = say("{file}: {words}").format(file=returned.name, words=sentence)
         notices[returned.target].append(CeremonyEvent(now, verdict, message))
@@ -313,10 +310,7 @@ def _request_ids(flow: CoordinatorFlow, reviews: ReviewRequests | None) -> Colle
 
 
 def add_late_rejections(
-    flow: CoordinatorFlow,
-    files: Sequence[Path | File],
-    *,
-    updates: list[NoteUpdate] | None = None,
+    flow: CoordinatorFlow, files: Sequence[Path | File], *, updates: list[NoteUpdate]
 ) -> list[Sentence]:
     """Record the rejections among files that were added while no ceremony was selected.
 
@@ -337,8 +331,7 @@ def add_late_rejections(
                 unused.append(path.name)
     rejections = [ReturnedFile(*f, is_found=False) for f in contents if may_be_rejection(f[1])]
     delivery = add_returned(flow, rejections)
-    if updates is not None:
-        updates.append(note_update(flow, rejections, delivery, ()))
+    updates.append(note_update(flow, rejections, delivery, ()))
     added = (
         f.words
         for c in delivery.counted.values()
@@ -367,11 +360,7 @@ def code_images(files: Sequence[Path | File]) -> list[Path]:
     """Return the files that may be images of QR codes."""
     paths = [file for file in files if isinstance(file, Path)]
     opened = filter(is_image_file, paths[:MAX_IMAGES])
-    return [*opened, *filter(_has_image_suffix, paths[MAX_IMAGES:])]
-
-
-def _has_image_suffix(path: Path) -> bool:
-    return is_image_name(path.name)
+    return [*opened, *(path for path in paths[MAX_IMAGES:] if is_image_name(path.name))]
 
 
 def scanned_files(

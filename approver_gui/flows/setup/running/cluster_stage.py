@@ -45,7 +45,6 @@ from approver_gui.flows.setup.running.passwords import ISSUING_CA
 from approver_gui.flows.setup.running.state import (
     ADMIN,
     RunState,
-    existing_hsms,
     is_changing,
     unfinished_step,
 )
@@ -296,11 +295,11 @@ class ClusterStage:
             if facts.aws_error:
                 raise facts.aws_error
             described = facts.described
-            if described is None or len(existing_hsms(described)) >= wanted:
+            if described is None or len(described.remaining_hsms) >= wanted:
                 return None
             if is_changing(described) or self._has_unlisted_hsm(described):
                 return self.wait_for_aws(work, described)
-            taken = [hsm.zone for hsm in existing_hsms(described)]
+            taken = [hsm.zone for hsm in described.remaining_hsms]
             zone = min(described.zones or taken, key=taken.count, default="")
             if not zone:
                 raise wrong_state_error(
@@ -333,7 +332,7 @@ class ClusterStage:
         ):
             return False
         hsm_id = events[-1].text("hsm")
-        if any(hsm.hsm_id == hsm_id for hsm in existing_hsms(described)):
+        if any(hsm.hsm_id == hsm_id for hsm in described.remaining_hsms):
             return False
         if self._state.clock() < events[-1].at + LISTED_BY:
             return True

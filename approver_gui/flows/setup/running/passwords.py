@@ -8,12 +8,12 @@ from collections.abc import Callable, Collection, Iterable, Iterator
 from contextlib import contextmanager
 from datetime import datetime, timedelta
 
-from approver_gui.errors import HsmRefusedError, WrongPassphraseError
+from approver_gui.errors import ApproverError, HsmRefusedError, WrongPassphraseError
 from approver_gui.flows.ceremony.model import wrong_state_error
+from approver_gui.flows.cluster.cluster_connection import is_wrong_password
 from approver_gui.flows.setup.config import FIRST_ADMIN, UserConfig
 from approver_gui.flows.setup.plan import SetupPlan
 from approver_gui.flows.setup.steps import listed
-from approver_gui.hsm.refusals import Refusal
 from approver_gui.hsm.types import Role
 from approver_gui.journal import Entry, JournalEvent, Task, TaskOutcome, task_of
 from approver_gui.keys.lost_accents import TypedSecret, add_accents_hint
@@ -105,11 +105,9 @@ class SecretHolder:
         return bool(unneeded)
 
 
-def is_wrong_secret(error: Exception) -> bool:
+def is_wrong_secret(error: ApproverError) -> bool:
     """Return whether an error means that a password or passphrase was wrong."""
-    if isinstance(error, HsmRefusedError):
-        return error.code == Refusal.LOGIN_FAILED
-    return isinstance(error, WrongPassphraseError)
+    return isinstance(error, WrongPassphraseError) or is_wrong_password(error)
 
 
 def _copy(secret: Secret) -> Secret:

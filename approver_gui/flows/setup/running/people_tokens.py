@@ -23,7 +23,6 @@ from approver_gui.tokens.codec import digests, parse
 from approver_gui.tokens.policy import change_of, dump
 from approver_gui.tokens.policy_token import PolicyToken
 
-_VERIFIED_REJECTION = "M28"
 _LIFE = timedelta(minutes=10)  # the cluster does not report a challenge's lifetime
 
 
@@ -79,10 +78,6 @@ class PolicyRenewal:
     def findings(self) -> tuple[FileFinding, ...]:
         """The findings about returned files, without the one about the unsigned original."""
         return self.approvals.findings[1:]
-
-    @property
-    def rejections(self) -> tuple[FileFinding, ...]:
-        return tuple(item for item in self.findings if item.check_id == _VERIFIED_REJECTION)
 
     def hand_out(self, folder: Path) -> CopiedToken:
         saved = write_token_files(self.file, folder, self._journal, "policy", about="policy")

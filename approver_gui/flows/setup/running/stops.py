@@ -24,7 +24,7 @@ from approver_gui.flows.setup.steps import SetupStep, StepView
 from approver_gui.hsm.host import HostPlan
 from approver_gui.signing.checks import Finding
 from approver_gui.signing.messages import Secret
-from approver_gui.text import Sentence, first_words
+from approver_gui.text import Sentence
 from approver_gui.tokens.approval_count import ApprovalCount, FileFinding
 from approver_gui.tokens.rejection import RejectionFile
 
@@ -254,10 +254,6 @@ class OpenToken:
     is_expired: bool = False
     problem: ApproverError | None = None  # why it was not saved, or a returned file is invalid
     start: str = ""  # of a service token's ``token`` field, for approvers without a sheet
-
-    @property
-    def words(self) -> str:
-        return first_words(self.digest)
 
 
 @dataclass(frozen=True, slots=True)

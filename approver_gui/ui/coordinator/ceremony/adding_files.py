@@ -124,7 +124,13 @@ class FileImporter(QObject):
 
         self._context.do(
             lambda flow: import_files(
-                flow, portion, now, reviews, replies, updates=updates, folder_contents=contents
+                flow,
+                portion,
+                now,
+                reviews,
+                replies=replies,
+                updates=updates,
+                folder_contents=contents,
             ),
             take,
             fail,

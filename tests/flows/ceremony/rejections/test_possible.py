@@ -68,7 +68,15 @@ class SentToken(ReviewHarness):
         return self.drive.rename(self.folder / "away")
 
     def add_by_hand(self, path: Path) -> None:
-        import_files(self.flow, [FileToImport(self.ceremony.id, path)], NOW)
+        import_files(
+            self.flow,
+            [FileToImport(self.ceremony.id, path)],
+            NOW,
+            None,
+            replies=[],
+            updates=[],
+            folder_contents=[],
+        )
 
 
 @pytest.fixture

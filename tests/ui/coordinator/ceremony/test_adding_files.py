@@ -52,7 +52,9 @@ def told(log: NewEvents | CeremonyEventLog) -> list[str]:
 def add(coordinator, ceremony_id, *files, is_found=False):
     """Add files as a single chunk."""
     items = [FileToImport(ceremony_id, file, is_found=is_found) for file in files]
-    return import_files(coordinator.flow, items, NOW)
+    return import_files(
+        coordinator.flow, items, NOW, None, replies=[], updates=[], folder_contents=[]
+    )
 
 
 def test_readable_files_are_added_and_unreadable_ones_reported(coordinator, tmp_path):

@@ -170,7 +170,7 @@ def test_one_of_several_drives_must_be_chosen(visiting):
 
 def test_key_is_registered_only_after_its_words_are_shown(visiting):
     visiting.enter_password()
-    assert " ".join(visiting.view.phrase.words) == visiting.stop.token.words
+    assert " ".join(visiting.view.phrase.words) == first_words(visiting.stop.token.digest)
     assert not visiting.page.progress.primary.isVisible()
     signed, _key = visiting.write_reply(folder=visiting.folder)
     (wrong := visiting.folder / "wrong.pem").write_bytes(key_of("user3").public.pem())
