@@ -34,6 +34,12 @@ class WindowContext(QObject):
         self.worker = Worker(self)
         self._last_save_succeeded = True
 
+    def separate_worker(self, parent: QObject) -> Worker:
+        """Return a worker whose jobs do not delay ``worker``. Its crashes are reported."""
+        worker = Worker(parent)
+        worker.crashed.connect(self.worker.crashed)
+        return worker
+
     def change_settings(self, settings: Settings) -> None:
         """Apply and save new settings. Repeated save failures are reported only once."""
         if settings == self.settings:

@@ -56,7 +56,7 @@ FILES = RehearsalFiles(
 @pytest.fixture
 def driver(qapp, tmp_path):
     assert offscreen_app() is qapp
-    return WindowDriver(qapp, tmp_path, ("light", "dark"))
+    return WindowDriver(qapp, tmp_path)
 
 
 @pytest.fixture
@@ -100,13 +100,14 @@ def test_driver_finds_only_open_dialogs(driver, impatient_driver, window):
 
 
 @pytest.mark.long
-def test_screenshots_are_taken_in_each_colour_scheme(qapp, driver, window):
+def test_screenshots_are_saved_only_if_there_is_a_folder(qapp, driver, window):
     driver.picture("empty", window)
-    assert [path.name for path in driver.pictures] == ["empty-dark.png", "empty-light.png"]
-    assert all(path.stat().st_size for path in driver.pictures)
+    (picture,) = driver.out.glob("*.png")
+    assert picture.name == "empty-light.png"
+    assert picture.stat().st_size
     without_place = WindowDriver(qapp)
-    without_place.picture("empty", window)
-    assert without_place.pictures == []
+    without_place.picture("other", window)
+    assert [*driver.out.glob("*.png")] == [picture]
     with pytest.raises(StepFailedError, match="cannot write the screenshot"):
         WindowDriver(qapp, driver.out / "nowhere").picture("empty", window)
 

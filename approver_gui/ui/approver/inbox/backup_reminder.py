@@ -9,7 +9,7 @@ from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.controls.panels import MessagePanel
 from approver_gui.ui.controls.theme import tr
 from approver_gui.ui.controls.widgets import button
-from approver_gui.ui.controls.worker import Timer, Worker, ignore
+from approver_gui.ui.controls.worker import Timer, ignore
 
 _POLL_MS = 3000
 
@@ -24,8 +24,8 @@ class KeyBackupReminder(MessagePanel):
         self._key_manager = KeyManager(store, context.journal)
         self._journal_file = context.journal.path
         self._journal_size = -1  # at the last check; only the worker uses it
-        self._worker = Worker(self)  # Reading a long journal must not delay signing.
-        self._worker.crashed.connect(context.worker.crashed)
+        # Reading a long journal must not delay signing.
+        self._worker = context.separate_worker(self)
         self._timer = Timer(self, _POLL_MS, self._poll)
         context.keys_changed.connect(self._refresh)
 

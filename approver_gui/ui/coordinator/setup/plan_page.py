@@ -46,7 +46,7 @@ from approver_gui.ui.controls.page_stack import ScrollArea, scaled
 from approver_gui.ui.controls.panels import EdgeFrame, MessageBar
 from approver_gui.ui.controls.theme import colours, language_of, tr, translate
 from approver_gui.ui.controls.widgets import Heading, Icon, Label, button, set_property
-from approver_gui.ui.controls.worker import Worker, ignore
+from approver_gui.ui.controls.worker import ignore
 from approver_gui.ui.coordinator.context import CoordinatorContext
 from approver_gui.ui.coordinator.setup.authority_dialogs import AuthoritiesDialog
 from approver_gui.ui.coordinator.setup.dialogs import PriceDialog
@@ -152,8 +152,8 @@ class PlanPage(Page):
     def __init__(self, context: CoordinatorContext, form: PlanForm | None = None) -> None:
         super().__init__()
         self._context = context
-        self._checker = Worker(self)  # AWS or a host can be slow, and must not delay other jobs
-        self._checker.crashed.connect(context.worker.crashed)
+        # AWS or a host can be slow, and must not delay other jobs
+        self._checker = context.separate_worker(self)
         self.state = PlanState(new_draft(context.places, context.clock()))
         self._to_start: PlanDraft | None = None  # Start was clicked, and waits for the checks
         self._listed: object = None  # the region and profile whose clusters are suggested

@@ -18,7 +18,7 @@ from approver_gui.flows.ceremony.page.file_notes import FileCorrection
 from approver_gui.text import say
 from approver_gui.ui.controls.panels import MessagePanel
 from approver_gui.ui.controls.theme import tr, translate
-from approver_gui.ui.controls.worker import Timer, Worker
+from approver_gui.ui.controls.worker import Timer
 from approver_gui.ui.coordinator.context import CoordinatorContext
 
 if TYPE_CHECKING:
@@ -44,8 +44,7 @@ class ChangedFileNotice(MessagePanel):
         self._text = ""
         self._correction: FileCorrection | None = None
         self._last_changed: set[Path] = set()  # at the previous click
-        self._worker = Worker(self)  # A large file must not delay the session.
-        self._worker.crashed.connect(context.worker.crashed)
+        self._worker = context.separate_worker(self)  # A large file must not delay the session.
         pause_ms = max(_PAUSE_MS, QGuiApplication.styleHints().mouseDoubleClickInterval())
         self._pause = Timer(self, pause_ms, self._on_pause_ended, once=True)
 

@@ -20,7 +20,7 @@ from approver_gui.flows.ceremony.page.file_notes import (
     watched_files,
 )
 from approver_gui.ui.controls.theme import tr, translate
-from approver_gui.ui.controls.worker import Timer, Worker
+from approver_gui.ui.controls.worker import Timer
 from approver_gui.ui.coordinator.ceremony.model import CeremonyModel, PagePart
 from approver_gui.ui.coordinator.context import POLL_MS
 
@@ -32,10 +32,8 @@ class ChosenFileWatch(PagePart):
 
     def __init__(self, model: CeremonyModel) -> None:
         super().__init__(model)
-        self._watcher = Worker(self)
-        self._comparer = Worker(self)
-        for worker in (self._watcher, self._comparer):
-            worker.crashed.connect(self._context.worker.crashed)
+        self._watcher = self._context.separate_worker(self)
+        self._comparer = self._context.separate_worker(self)
         # A file is compared in full again when its state changes, as it does by signing.
         self._watched: Mapping[FileOrigin, object] = {}
         self._is_new = False  # whether the watched files have not been compared yet

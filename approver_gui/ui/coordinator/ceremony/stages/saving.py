@@ -36,7 +36,6 @@ from approver_gui.flows.user_files import free_name, portable_file_name
 from approver_gui.text import Sentence, say
 from approver_gui.ui.controls.dialogs import ask_new_file
 from approver_gui.ui.controls.theme import tr
-from approver_gui.ui.controls.worker import Worker
 from approver_gui.ui.coordinator.ceremony.answer_dialog import ask_about_repeats
 from approver_gui.ui.coordinator.ceremony.dialogs import SaveBatchDialog, ask_to_remove
 from approver_gui.ui.coordinator.ceremony.model import CeremonyModel, PagePart
@@ -154,8 +153,8 @@ class ResultSaver(PagePart):
         super().__init__(model)
         self._watch = watch
         self._error: ApproverError | None = None
-        self._comparer = Worker(self)  # A large file must not delay the session.
-        self._comparer.crashed.connect(self._context.worker.crashed)
+        # A large file must not delay the session.
+        self._comparer = self._context.separate_worker(self)
 
     def _fail(self, error: ApproverError) -> None:
         self._error = error
