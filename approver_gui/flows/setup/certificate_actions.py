@@ -44,7 +44,6 @@ from approver_gui.flows.setup.facts import (
     InitialisationAttempt,
     SetupFacts,
     is_signed_by,
-    trust,
 )
 from approver_gui.flows.setup.steps import findings_text, listed
 from approver_gui.flows.user_files import companion_file, read_file, write_file
@@ -299,30 +298,26 @@ class CertificateActions(ClusterInfo):
             issuing.require_chain(pem)
         return self._put_issuer(pem, JournalEvent.ISSUING_CERTIFICATE_TAKEN, file=str(path))
 
-    def sign_csr(self, passphrase: Secret, key_words: str = "") -> SetupFacts:
+    def sign_csr(self, passphrase: Secret) -> SetupFacts:
         """Sign the CSR with the selected CA, unless a matching certificate exists.
 
-        ``key_words`` are the comparison words of the CSR's key, as displayed on the computer
-        that verified the cluster. They are used if the CSR was received without its
-        certificates.
+        The cluster must be verified. For a CSR without its certificates, see ``csr_signing``.
         """
         facts = self.read_local_facts()
         if facts.signed_findings and worst_verdict(facts.signed_findings) is not Verdict.STOP:
             return facts
         csr = self.held.certificates.csr
-        proof = chains.Proof.PAPERS
-        if key_words and csr is not None and facts.is_request_alone:
-            self._require_compared(csr, key_words, facts)
-            proof = chains.Proof.COMPARED
-        else:
-            require_verified(facts)
+        require_verified(facts)
         if csr is None or facts.issuer is None or not facts.issuer.name:
             raise wrong_state_error(
                 say("The private key of the issuing certificate is not on this computer."),
                 say("Choose a CA on this computer, or sign on the computer that has the key."),
             )
         name = facts.issuer.name
-        details = {"request": fingerprint(csr).hex(), "key_proven_by": proof.value}
+        details = {
+            "request": fingerprint(csr).hex(),
+            "key_proven_by": chains.Proof.PAPERS.value,
+        }
         self.record(JournalEvent.SIGNATURE_ASKED, authority=name, **details)
         signed = self.services.authorities.sign_csr(name, passphrase, csr)
         self.files.put(self.files.signed_place, signed)
@@ -367,18 +362,6 @@ class CertificateActions(ClusterInfo):
             both = _fingerprints(signed, issuer)
             self.record(JournalEvent.SIGNED_CERTIFICATE_TAKEN, file=str(signed_path), **both)
         return self.read_local_facts()
-
-    def _require_compared(self, csr: bytes, key_words: str, facts: SetupFacts) -> None:
-        """Check that the comparison words match the key in the CSR.
-
-        Also checks that none of the cluster's certificates contradicts the CSR.
-        """
-        certs = self.held.certificates
-        now = self.services.clock()
-        findings = chains.check_csr_origin(csr, certs, trust(certs, facts.noted), now)
-        if against := chains.contradictions(findings):
-            raise issuing.not_signed(findings_text(against), say("Resolve this first."))
-        chains.require_compared(key_words, issuing.inspect_csr(csr).key_fingerprint)
 
     def _choose(self, ca_info: CaInfo) -> SetupFacts:
         return self._put_issuer(

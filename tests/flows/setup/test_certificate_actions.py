@@ -25,11 +25,13 @@ from approver_gui.errors import (
 )
 from approver_gui.filesystem import locked
 from approver_gui.flows.setup.authority_management import AuthorityManager
+from approver_gui.flows.setup.csr_signing import review_csr, sign_and_save
 from approver_gui.flows.setup.facts import InitialisationAttempt
 from approver_gui.flows.setup.flow import SetupFlow
 from approver_gui.flows.setup.steps import SetupStep, StepStatus, view
 from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.host import CertificateInstalled, ToolConfigured
+from approver_gui.journal.events import Task, TaskOutcome, task_event
 from approver_gui.keys.store import Protection
 from approver_gui.text import say, to_pgp_words
 from tests.cluster.authority_harness import a_request, refused
@@ -294,6 +296,19 @@ class CaMachine:
         self.desk.with_authority(flow)
         return flow
 
+    def sign(self, key_words: str) -> Path:
+        """Sign the CSR as the window does without a plan, and return the certificate's path."""
+        services = self.desk.services()
+        manager = AuthorityManager(services.authorities, services.journal)
+        reviewed = review_csr(manager, self.request)
+        path = reviewed.signed_path
+        sign_and_save(manager, reviewed, "ours", secret(), key_words=key_words, path=path)
+        return path
+
+    def has_begun_signing(self) -> bool:
+        events = {"signature_asked", task_event(Task.CSR_SIGNING, TaskOutcome.BEGUN)}
+        return not events.isdisjoint(self.desk.event_names())
+
     def swap(self) -> None:
         """Replace the CSR with one that has the same subject but an attacker's key."""
         subject = read_request(self.request.read_bytes(), "x").subject
@@ -304,7 +319,7 @@ def test_csr_with_certificates_is_verified_on_ca_computer(tmp_path):
     ca = CaMachine(tmp_path, has_certificates=True)
     flow = ca.taken()
     with pytest.raises(RefusedError, match="not verified"):  # the roots are not confirmed yet
-        flow.sign_csr(secret(), ca.key_words)
+        flow.sign_csr(secret())
     for root, name in ROOT_FILE_NAMES.items():
         flow.confirm_root(root, fingerprint((ca.drive / name).read_bytes()).hex())
 
@@ -323,10 +338,10 @@ def test_csr_without_certificates_is_signed_after_key_comparison(tmp_path):
     ca = CaMachine(tmp_path, has_certificates=False)
     flow = ca.taken()
     refused("not verified", lambda: flow.sign_csr(secret()))
-    refused("different key", lambda: flow.sign_csr(secret(), "yes"))
-    assert "signature_asked" not in ca.desk.event_names()
+    refused("different key", lambda: ca.sign("yes"))
+    assert not ca.has_begun_signing()
 
-    assert flow.sign_csr(secret(), ca.key_words).signed
+    assert flow.take_signed(ca.sign(ca.key_words), ca.drive / "customerCA.crt").signed
 
     (entry,) = [entry for entry in ca.desk.entries() if entry.event == "csr_signed"]
     assert entry.facts["key_proven_by"] == "compared"
@@ -339,8 +354,9 @@ def test_swapped_csr_with_same_subject_is_refused(tmp_path, has_certificates):
     ca.swap()
     flow = ca.taken()
 
-    refused("different key", lambda: flow.sign_csr(secret(), ca.key_words))
-    assert "signature_asked" not in ca.desk.event_names()
+    refused("not verified", lambda: flow.sign_csr(secret()))
+    refused("different key", lambda: ca.sign(ca.key_words))
+    assert not ca.has_begun_signing()
 
 
 def test_csr_is_refused_if_an_incomplete_certificate_set_shows_a_different_key(tmp_path):
@@ -350,7 +366,8 @@ def test_csr_is_refused_if_an_incomplete_certificate_set_shows_a_different_key(t
     flow = ca.taken()
     own = inspect_csr(ca.request.read_bytes()).key_fingerprint.hex()
 
-    refused("C15", lambda: flow.sign_csr(secret(), own))
+    refused("not verified", lambda: flow.sign_csr(secret()))
+    refused("C15", lambda: ca.sign(own))
 
 
 def test_saving_csr_with_certificates_writes_nothing_if_a_file_exists(env, tmp_path):
