@@ -13,7 +13,7 @@ from approver_gui.journal import (
     task_event,
 )
 
-_CEREMONY_DIGITS = 12
+CEREMONY_DIGITS = 12
 
 
 def cluster_history(
@@ -59,7 +59,7 @@ def user_changes(
             if (users is None or user_in(entry) in users) and any(
                 outcome.event == JournalEvent.EXECUTION_DONE
                 or outcome.holds({"was_done": True})
-                for outcome in journal.find(ceremony=entry.seal[:_CEREMONY_DIGITS])
+                for outcome in journal.find(ceremony=entry.seal[:CEREMONY_DIGITS])
             ):
                 yield entry
 

@@ -74,7 +74,7 @@ from approver_gui.flows.cluster.cluster_selection import (
     ClusterRecognition,
 )
 from approver_gui.flows.cluster.cluster_state import ClusterState, number_in
-from approver_gui.flows.cluster.known_keys import KeyRecord, KnownKeys
+from approver_gui.flows.cluster.known_keys import KEY_EVENTS, KeyRecord, KnownKeys
 from approver_gui.flows.cluster.missed_hsms import MissedHsms
 from approver_gui.flows.cluster.restores import Restore, latest_restore
 from approver_gui.flows.cluster.roster_file import RosterFile
@@ -82,7 +82,6 @@ from approver_gui.flows.setup import config as config_file
 from approver_gui.flows.setup import facts
 from approver_gui.flows.setup.config import ClusterConfig
 from approver_gui.flows.setup.facts import (
-    KEY_EVENTS,
     UNACTIVATED,
     ControlPlaneKind,
     FirstSignatureState,

@@ -105,13 +105,7 @@ def wait_for_state(
                 raise _terminal_state_error(last)
         left = limits.total_s - (clock_s() - started)
         if left <= 0:
-            message = say("After {minutes} minutes, {cluster} is still in the state {state}.")
-            minutes = round(limits.total_s / 60)
-            raise RefusedError(
-                say("Timed out waiting for the cluster"),
-                message.format(minutes=minutes, cluster=last.cluster_id, state=last.state),
-                say("AWS continues the operation, and it may still finish. Check again later."),
-            )
+            raise timeout_error(last, limits)
         if pause(min(interval, left)):
             return last
         interval = min(interval * _GROWTH, limits.longest_s)
@@ -123,6 +117,16 @@ def wait_for_state(
             is_transient = isinstance(error, HsmUnreachableError) or error.code in _TRANSIENT
             if failures > limits.stumbles or not is_transient:
                 raise
+
+
+def timeout_error(last: ClusterDescription, limits: WaitLimits) -> RefusedError:
+    message = say("After {minutes} minutes, {cluster} is still in the state {state}.")
+    minutes = round(limits.total_s / 60)
+    return RefusedError(
+        say("Timed out waiting for the cluster"),
+        message.format(minutes=minutes, cluster=last.cluster_id, state=last.state),
+        say("AWS continues the operation, and it may still finish. Check again later."),
+    )
 
 
 def _terminal_state_error(last: ClusterDescription) -> RefusedError:

@@ -125,7 +125,7 @@ class CostMeter:
             cluster=self.cluster_id,
             since=_to_the_minute(self.since or self.now),
             running=hsm_count_text(self.running),
-            hours=_hour_count_text(self.hsm_hours),
+            hours=say("{count} HSM-hours").format(count=self.hsm_hours),
             cost=self.cost,
             currency=self.price.currency,
             day=self.per_day,
@@ -213,10 +213,6 @@ def reminder_message(meter: CostMeter) -> Sentence:
 
 def hsm_count_text(count: int) -> Sentence:
     return say("1 HSM") if count == 1 else say("{count} HSMs").format(count=count)
-
-
-def _hour_count_text(count: int) -> Sentence:
-    return say("1 HSM-hour") if count == 1 else say("{count} HSM-hours").format(count=count)
 
 
 def _to_the_minute(moment: datetime) -> str:

@@ -98,8 +98,6 @@ def _outcome(steps: tuple[StepView, ...]) -> tuple[Verdict, Sentence]:
         return Verdict.DOUBT, message
     if passed := [step_view for step_view in steps if step_view.status is StepStatus.PASSED]:
         message = say("Finished; {count} earlier steps are not proven here.")
-        if len(passed) == 1:
-            message = say("Finished; 1 earlier step is not proven here.")
         return Verdict.DOUBT, message.format(count=len(passed))
     return Verdict.GOOD, say("Finished. Every step is proven as described.")
 

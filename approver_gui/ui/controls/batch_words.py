@@ -34,7 +34,7 @@ class BatchPhrase(ComparisonPhrase):
         self.each_file.hide()
         self._rows.addWidget(self.each_file, alignment=Qt.AlignmentFlag.AlignLeft)
 
-    def show_files(self, files: Sequence[FileWords], *, follows_request: bool = False) -> None:
+    def show_files(self, files: Sequence[FileWords]) -> None:
         self.files = files
         is_batch = len(files) > 1
         counted = tr("Comparison words for {count} files").format(count=len(files))
@@ -42,7 +42,6 @@ class BatchPhrase(ComparisonPhrase):
         self.each_file.setVisible(is_batch)
         self.show_digest(
             batch_digest(file.digest for file in files),
-            follows_request=follows_request and not is_batch,
             token_start="" if is_batch else files[0].token_start,
         )
 

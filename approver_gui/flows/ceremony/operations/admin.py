@@ -102,7 +102,18 @@ class _UserOperation(BaseOperation):
 
 
 @dataclass(frozen=True, slots=True)
-class CreateUserOperation(_UserOperation):
+class _WithPassword(_UserOperation):
+    """An operation that sets a user's password. Raises RefusedError if that is not allowed."""
+
+    password: Secret
+
+    def __post_init__(self) -> None:
+        _UserOperation.__post_init__(self)
+        require_new_password(self.password)
+
+
+@dataclass(frozen=True, slots=True)
+class CreateUserOperation(_WithPassword):
     """An operation that creates a user. The name must not contain the password."""
 
     kind = "create-user"
@@ -114,11 +125,9 @@ class CreateUserOperation(_UserOperation):
         say("Check whether the user is in the list of users."),
         say("Look for CN_CREATE_USER or CN_CREATE_CO in the HSM's audit log."),
     )
-    password: Secret
 
     def __post_init__(self) -> None:
-        _UserOperation.__post_init__(self)
-        require_new_password(self.password)
+        _WithPassword.__post_init__(self)
         refuse_secret_in(self.password, (USER_NAME, self.username))
 
     def request(self, approval: bytes | None) -> Request[object]:
@@ -146,7 +155,7 @@ class DeleteUserOperation(_UserOperation):
 
 
 @dataclass(frozen=True, slots=True)
-class ChangePasswordOperation(_UserOperation):
+class ChangePasswordOperation(_WithPassword):
     """An operation that changes a user's password, which also unlocks the account."""
 
     kind = "change-password"
@@ -158,18 +167,13 @@ class ChangePasswordOperation(_UserOperation):
         say("Have the user try the new password once. Five failed attempts lock an account."),
         say("Look for CN_CHANGE_PSWD in the HSM's audit log."),
     )
-    password: Secret
-
-    def __post_init__(self) -> None:
-        _UserOperation.__post_init__(self)
-        require_new_password(self.password)
 
     def request(self, approval: bytes | None) -> Request[object]:
         return requests.ChangePassword(self.username, self.role, self.password, approval)
 
 
 @dataclass(frozen=True, slots=True)
-class RemoveMfaOperation(_UserOperation):
+class RemoveMfaOperation(_WithPassword):
     """Remove a user's MFA. cloudhsm-cli sets the user's password in the same command."""
 
     kind = "remove-mfa"
@@ -180,11 +184,6 @@ class RemoveMfaOperation(_UserOperation):
     checks = (
         say("Check in the list of users whether the user still has MFA and a quorum key."),
     )
-    password: Secret
-
-    def __post_init__(self) -> None:
-        _UserOperation.__post_init__(self)
-        require_new_password(self.password)
 
     def request(self, approval: bytes | None) -> Request[object]:
         return requests.RemoveMfa(

@@ -39,10 +39,8 @@ def headline(execution: Execution) -> Sentence:
         return say("Rejected by {name}: {reason}").format(name=names, reason=reason)
     match execution.stage:
         case Collecting():
-            singular = say("1 more approval needed to {act}")
-            message = missing_count_text(
-                execution, singular, say("{count} more approvals needed to {act}")
-            )
+            missing = execution.tally.missing if isinstance(execution, Ceremony) else 0
+            message = say("{count} more approvals needed to {act}").format(count=missing)
         case ReadyToExecute():
             message = say("Enough approvals: ready to {act}")
         case Executed(receipt=receipt):
@@ -67,12 +65,6 @@ def live_rejected_by(execution: Execution) -> str:
         if isinstance(execution, Ceremony) and execution.is_live
         else ""
     )
-
-
-def missing_count_text(execution: Execution, singular: Sentence, more: Sentence) -> Sentence:
-    """Return the singular or plural message for the number of missing approvals."""
-    count = execution.tally.missing if isinstance(execution, Ceremony) else 0
-    return singular if count == 1 else more.format(count=count)
 
 
 def veto_message(names: str, *, has_token: bool) -> Sentence:

@@ -183,8 +183,7 @@ def _host_problems(draft: PlanDraft) -> _Remarks:
 
 
 def _authority_problems(draft: PlanDraft) -> _Remarks:
-    facts = draft.known
-    if facts and facts.is_initialised:
+    if not _is_uninitialised(draft):
         return
     authorities = {ca_info.name: ca_info for ca_info in draft.authorities}
     if draft.authority is AuthoritySource.EXISTING:
@@ -249,24 +248,18 @@ def _quorum_range_problem() -> tuple[Sentence, Sentence]:
     return say("Invalid number of approvals"), text.format(least=LEAST_M, most=MOST_M)
 
 
-def _add_admins(number: int) -> Sentence:
-    if number == 1:
-        return say("Add 1 more admin.")
-    return say("Add {count} more admins.").format(count=number)
+_ADD_ADMINS = say("Add {count} more admins.")
+_ADD_USERS = say("Add {count} more crypto users.")
 
 
-def _add_users(number: int) -> Sentence:
-    if number == 1:
-        return say("Add 1 more crypto user.")
-    return say("Add {count} more crypto users.").format(count=number)
-
-
-def _too_few(quorum: Quorum, add: Callable[[int], Sentence]) -> Sentence:
+def _too_few(quorum: Quorum, add: Sentence) -> Sentence:
     """Return the advice for a quorum that cannot be reached."""
     text = say("{needed} approvals are required. {add}")
     if quorum.votes >= LEAST_M:
         text = say("{needed} approvals are required. {add} Or require only {able}.")
-    return text.format(needed=quorum.needed, able=quorum.votes, add=add(-quorum.spare))
+    return text.format(
+        needed=quorum.needed, able=quorum.votes, add=add.format(count=-quorum.spare)
+    )
 
 
 def _admin_problems(draft: PlanDraft) -> _Remarks:
@@ -275,7 +268,7 @@ def _admin_problems(draft: PlanDraft) -> _Remarks:
     quorum = draft.planned_admins
     if needed >= LEAST_M and quorum.spare < 0 <= quorum.cluster_spare:
         text = say("The admin who requests a change cannot approve it either. {add}")
-        yield say("Too few admins"), text.format(add=_add_admins(1))
+        yield say("Too few admins"), text.format(add=_ADD_ADMINS.format(count=1))
     elif not needed:
         reason = draft.reason
         if not is_reason(reason) or len(reason) > MAX_REASON_CHARACTERS:
@@ -288,7 +281,7 @@ def _admin_problems(draft: PlanDraft) -> _Remarks:
     elif not LEAST_M <= needed <= MOST_M:
         yield _quorum_range_problem()
     elif not quorum.is_met:
-        yield say("Too few admins"), _too_few(quorum, _add_admins)
+        yield say("Too few admins"), _too_few(quorum, _ADD_ADMINS)
 
 
 def _existing_admin_problems(draft: PlanDraft) -> _Remarks:
@@ -336,7 +329,7 @@ def _user_problems(draft: PlanDraft) -> _Remarks:
         text = say("Add the people who will approve signatures. You need at least {count}.")
         yield say("No crypto users"), text.format(count=max(*values, 1))
     elif not quorum.is_met:
-        yield say("Too few crypto users"), _too_few(quorum, _add_users)
+        yield say("Too few crypto users"), _too_few(quorum, _ADD_USERS)
     if len(draft.share_with) > MOST_SHARES and not draft.has_key():
         text = say(
             "A new key can be shared with at most {most} users. You can share it with more"
@@ -460,10 +453,13 @@ def _admin_advice(draft: PlanDraft) -> _Remarks:
         yield say("No admin quorum"), text
     elif quorum.spare == 0:
         text = say("If any admin leaves, users can never be changed again. {add}")
-        yield say("No spare admin"), text.format(add=_add_admins(quorum.lacking))
+        yield say("No spare admin"), text.format(add=_ADD_ADMINS.format(count=quorum.lacking))
     elif quorum.is_met and quorum.lacking:
         text = say("If 2 admins leave, users can never be changed again. {add}")
-        yield say("Only 1 spare admin"), text.format(add=_add_admins(quorum.lacking))
+        yield (
+            say("Only 1 spare admin"),
+            text.format(add=_ADD_ADMINS.format(count=quorum.lacking)),
+        )
 
 
 def _user_advice(draft: PlanDraft) -> _Remarks:
@@ -485,7 +481,12 @@ def _user_advice(draft: PlanDraft) -> _Remarks:
         if draft.manage > draft.use:
             text = say("If one of them is unavailable, {label} cannot be managed. {add}")
     title = say("Only 1 spare crypto user") if spare else say("No spare crypto user")
-    yield title, text.format(count=spare + 1, label=draft.label, add=_add_users(quorum.lacking))
+    yield (
+        title,
+        text.format(
+            count=spare + 1, label=draft.label, add=_ADD_USERS.format(count=quorum.lacking)
+        ),
+    )
 
 
 def _key_advice(draft: PlanDraft) -> _Remarks:
@@ -565,9 +566,7 @@ def needs(draft: PlanDraft) -> tuple[Need, ...]:
     people = len(draft.config().to_register)
     if people:
         text = say("{count} people with approval keys").format(count=people)
-        items.append(
-            Need(NeedKind.PEOPLE, text if people > 1 else say("1 person with an approval key"))
-        )
+        items.append(Need(NeedKind.PEOPLE, text))
         items.append(Need(NeedKind.DRIVE, say("A USB drive for tokens")))
     if not _is_uninitialised(draft):
         return tuple(items)

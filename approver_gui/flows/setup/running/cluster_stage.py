@@ -32,6 +32,7 @@ from approver_gui.flows.setup.cluster_actions import (
     DEFAULT_LIMITS,
     LISTED_BY,
     awaits_activation,
+    timeout_error,
 )
 from approver_gui.flows.setup.config import MAX_REASON_CHARACTERS
 from approver_gui.flows.setup.config_actions import security_group_note
@@ -357,15 +358,7 @@ class ClusterStage:
         ):
             since = stop.since
         if (now - since).total_seconds() >= DEFAULT_LIMITS.total_s:
-            message = say("After {minutes} minutes, {cluster} is still in the state {state}.")
-            minutes = round(DEFAULT_LIMITS.total_s / 60)
-            raise RefusedError(
-                say("Timed out waiting for the cluster"),
-                message.format(
-                    minutes=minutes, cluster=described.cluster_id, state=described.state
-                ),
-                say("AWS continues the operation, and it may still finish. Check again later."),
-            )
+            raise timeout_error(described, DEFAULT_LIMITS)
         return WaitingStop(work, described, since)
 
     def _announce(self, message: Sentence) -> None:

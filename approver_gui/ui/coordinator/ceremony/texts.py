@@ -32,7 +32,6 @@ from approver_gui.flows.ceremony.page.headlines import (
     headline,
     headline_of,
     live_rejected_by,
-    missing_count_text,
 )
 from approver_gui.flows.ceremony.page.state import CeremonyPageState
 from approver_gui.flows.ceremony.rejections.objections import rejected_by
@@ -100,9 +99,7 @@ def missing(ceremony: Ceremony) -> Sentence | None:
         return say("Approval needed from {names}").format(names=rejected_by([ceremony]))
     if ceremony.tally.is_complete:
         return None
-    return missing_count_text(
-        ceremony, say("1 approval missing"), say("{count} approvals missing")
-    )
+    return say("{count} approvals missing").format(count=ceremony.tally.missing)
 
 
 def time_of_day(moment: datetime) -> str:
