@@ -18,7 +18,14 @@ from approver_gui.flows.evidence.report import (
     digest_line,
 )
 from approver_gui.flows.setup.facts import InitialisationAttempt, SetupFacts
-from approver_gui.flows.setup.steps import SetupStep, StepStatus, StepView, sheet_rule, views
+from approver_gui.flows.setup.steps import (
+    SetupStep,
+    StepStatus,
+    StepView,
+    sheet_rule,
+    verdicts_text,
+    views,
+)
 from approver_gui.flows.setup.target import SetupTarget
 from approver_gui.hsm.answers import INCONSISTENT
 from approver_gui.journal import FullJournalCheck, JournalSummary
@@ -172,7 +179,7 @@ def _verification(facts: SetupFacts) -> Iterator[Section]:
     )
     if facts.noted.verified and facts.noted.attempted_at:
         message = say("{note} Results before initialisation was requested on {at}: {found}.")
-        results = ", ".join(facts.noted.verified)
+        results = verdicts_text(facts.noted.verified)
         note = message.format(note=note, at=facts.noted.attempted_at, found=results)
     yield Section(say("Verification"), columns=columns, lines=lines, note=note)
 
