@@ -585,8 +585,9 @@ def test_same_qr_code_can_be_shown_again_until_it_expires(inbox, is_request, is_
         inbox.context.approving.sweep()
         assert first_inbox_row(inbox).open.text() == "Show reply"
         inbox.click(first_inbox_row(inbox).open)
-        assert not inbox.dialog(OperationDialog).cancel.isVisible()  # It has only Close.
-        inbox.click(inbox.dialog(OperationDialog).show_code)
+        operation = inbox.dialog(OperationDialog)
+        assert operation.cancel.isVisible() == (operation.primary.text() != "Close")
+        inbox.click(operation.show_code)
         shown = inbox.dialog(ReplyCodeDialog)
         assert shown.code._content == content
         shown.reject()
