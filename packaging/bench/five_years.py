@@ -42,10 +42,14 @@ _DECISION = Decision("bench", "user2", "crypto-user", acknowledgement="bench")
 
 def measure_five_years(folder: Path, weeks: int = WEEKS) -> None:
     """Print the CPU time and memory of ``sign`` with a long history, and without one."""
-    with ProcessPoolExecutor(1) as pool:  # A command's peak memory includes its parent's.
+    # A command's peak memory includes its parent's, so each step gets a new process.
+    with ProcessPoolExecutor(1, max_tasks_per_child=1) as pool:
         pool.submit(_write_home, folder / "first", 0).result()
         rows = pool.submit(_write_home, folder / "late", weeks).result()
-    runs = [[_sign(folder / home, rows) for home in ("first", "late")] for _ in range(RUNS)]
+        homes = (folder / "first", folder / "late")
+        runs = [
+            [pool.submit(_sign, home, rows).result() for home in homes] for _ in range(RUNS)
+        ]
     (first_s, _), (late_s, late_mib) = map(min, zip(*runs, strict=True))
     what = f"sign after {weeks} weekly runs of {PAYMENTS} payments / first"
     say(what, f"{late_s / first_s:.2f}", "<= 2.5")

@@ -4,8 +4,9 @@
 A cluster's purpose is ignored, because the user can give any cluster any purpose.
 """
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from contextlib import suppress
+from functools import cached_property
 
 from approver_gui.errors import FileAccessError
 from approver_gui.flows.cluster.cluster_identity import KnownClusters, is_embedded_id
@@ -44,9 +45,13 @@ class Rehearsals:
             self._answers[key] = (
                 _is_embedded(cluster_id, self._journal, self._clusters)
                 if cluster_id
-                else _signed_rehearsal_file(first, self._journal)
+                else _signed_rehearsal_file(first, self._test_files, self._journal)
             )
         return self._answers[key]
+
+    @cached_property
+    def _test_files(self) -> tuple[Entry, ...]:
+        return self._journal.find(JournalEvent.REHEARSAL_WRITTEN)
 
 
 def _is_embedded(cluster_id: str, journal: Journal, clusters: KnownClusters | None) -> bool:
@@ -64,12 +69,12 @@ def _is_embedded(cluster_id: str, journal: Journal, clusters: KnownClusters | No
     return False
 
 
-def _signed_rehearsal_file(fixed: Entry, journal: Journal) -> bool:
+def _signed_rehearsal_file(fixed: Entry, files: Iterable[Entry], journal: Journal) -> bool:
     """Return whether a ceremony signed an embedded cluster's set-up file with its key.
 
     The first version recorded the cluster for the set-up, but not for ceremonies.
     """
-    written = journal.find(JournalEvent.REHEARSAL_WRITTEN, sha256=fixed.text("sha256"))
+    written = (entry for entry in files if entry.holds({"sha256": fixed.text("sha256")}))
     return any(
         number_in(key.text("key")) == number_in(fixed.text("key"))
         for cluster_id in filter(is_embedded_id, (entry.text(CLUSTER) for entry in written))
