@@ -166,8 +166,8 @@ def test_service_approval_is_pending_until_it_is_matched_or_closed(feeder):
     for digest, event in zip("bcd", endings, strict=True):
         feeder.add(event, digests=(digest,))
     assert [astuple(item) for item in feeder.summary.pending()] == [
-        (1, first.at, "a", "x, y", "Pay", False),
-        (3, NOW + 3 * SECOND, "b", "", None, False),
+        (1, first.at, "a", "x, y", "Pay", False, ""),
+        (3, NOW + 3 * SECOND, "b", "", None, False, ""),
     ]
 
 
