@@ -53,7 +53,7 @@ from approver_gui.ui.controls.dialogs import (
 )
 from approver_gui.ui.controls.fields import AT_A_GLANCE
 from approver_gui.ui.controls.layouts import FlowLayout, TurningSplitter, hbox, vbox, widget_of
-from approver_gui.ui.controls.page_stack import PageStack, ScrollArea, scaled
+from approver_gui.ui.controls.page_stack import PageStack, ScrollArea
 from approver_gui.ui.controls.panels import MessageBar, MessagePanel, Panel, empty_panel
 from approver_gui.ui.controls.tables import TableToolBar
 from approver_gui.ui.controls.theme import tr, translate, window_text
@@ -291,7 +291,6 @@ class TeamPage(FileDropPage):
 
     def _create_tables(self) -> None:
         self.table = people_list(lambda: self.overview)
-        self.table.setMinimumHeight(scaled(130))  # the headings and three rows
         self.rows = self.table.rows
         self.table.on_row_changed(self._choose_person)
         self.table.selectionModel().selectionChanged.connect(self._choose_person)
