@@ -43,9 +43,9 @@ def test_approve_and_reject_dialogs_never_store_mistyped_passphrase(
         dialog.location.set_open(True)
         return dialog
 
-    assert type_everywhere(approver_ui, ask_with_every_field) == [
-        "Reason for approving",
+    assert sorted(type_everywhere(approver_ui, ask_with_every_field)) == [
         "HSM user name",
+        "Reason for approving",
         "Save the signed file as",
     ]
     assert type_everywhere(approver_ui, rejecting) == ["Reason for rejecting"]
