@@ -2,6 +2,7 @@
 """Fails a test that leaks raw descriptors. Python warns only about leaked file objects."""
 
 import os
+import sys
 from collections import Counter
 from contextlib import suppress
 
@@ -11,9 +12,11 @@ MAX_OPEN = 100  # between tests; macOS allows a process 256 by default
 
 
 def open_descriptors():
-    """Count this process's descriptors by their target. The result is empty without /proc."""
+    """Count this process's descriptors by their target. The result is empty except on Linux."""
     targets = Counter()
-    with suppress(FileNotFoundError), os.scandir("/proc/self/fd") as entries:
+    if sys.platform != "linux":  # Under Wine, /proc/self is its server.
+        return targets
+    with os.scandir("/proc/self/fd") as entries:
         for entry in entries:
             with suppress(OSError):
                 targets[os.readlink(entry)] += 1  # noqa: PTH115 - Path is several times slower
