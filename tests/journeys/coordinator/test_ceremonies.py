@@ -31,6 +31,13 @@ from tests.keys.stand_ins import PASSPHRASE
 from tests.ui.findings import visible_text
 from tests.ui.stage import Stage
 
+
+@pytest.fixture(autouse=True)
+def _preloaded(ceremony_ui):
+    """Hidden pages also follow the session, so these journeys have them all."""
+    ceremony_ui.stage.preload()
+
+
 # --- Successful ceremonies ---
 
 

@@ -65,14 +65,14 @@ def test_only_main_window_is_ever_shown_as_top_level(coordinator_ui):
 def test_preloading_keeps_the_notice_of_an_unfinished_change_until_people_are_shown(opened):
     controller = opened.controller
     controller.unfinished.show_or_hide("Unfinished change")
-    opened.bot.waitUntil(lambda: controller.preloader.is_finished)
+    opened.preload()
     assert controller.unfinished.isVisible()
     opened.select_page(TEAM)
     assert not controller.unfinished.isVisible()
 
 
 def test_preloading_starts_the_watch_for_late_rejections(opened):
-    opened.bot.waitUntil(lambda: opened.controller.preloader.is_finished)
+    opened.preload()
     (banner,) = opened.window.findChildren(LateRejectionBanner)
     assert POLL_MS in [it.interval() for it in banner.findChildren(QTimer) if it.isActive()]
 
