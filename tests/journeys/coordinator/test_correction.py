@@ -152,6 +152,24 @@ def test_correction_is_copied_to_a_drive_that_returns_later(user, button):
     assert {path.read_bytes() for path in drive.glob("*/pay.csv")} == {OLD, NEW}
 
 
+def test_correction_is_not_copied_to_another_drive_at_the_same_path(user):
+    user.send("Send for review", "pay.csv")
+    user.reject("pay.csv")
+    user.click(CORRECT)
+    user.click_and_choose("Choose files", user.write(NEW, "pay.csv"))
+    send = user.find(QAbstractButton, "Send for review")
+    drive = user.stage.drive
+    absent = drive.rename(drive.with_name("absent"))
+    drive.mkdir()
+    send.click()  # before the next scan
+    user.read("withdrawal notice could not be saved")
+    assert list(drive.iterdir()) == []
+    drive.rmdir()
+    absent.rename(drive)
+    user.read("is saved in")
+    assert {path.read_bytes() for path in drive.glob("*/pay.csv")} == {OLD, NEW}
+
+
 @pytest.mark.parametrize("is_reviewed", [False, True])
 def test_transaction_is_corrected_with_its_key_and_network(user, is_reviewed):
     window = TransactionWindow(user.stage)
