@@ -56,6 +56,7 @@ def test_only_main_window_is_ever_shown_as_top_level(coordinator_ui):
         coordinator_ui.log_in()
         for page in range(coordinator_ui.window.tabs.count()):
             coordinator_ui.select_page(page)
+        coordinator_ui.preload()
         coordinator_ui.request()
     finally:
         app.removeEventFilter(shown)
