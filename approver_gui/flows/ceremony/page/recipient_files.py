@@ -182,7 +182,7 @@ def save_stored(
     path: Path,
     store: SignatureStore,
     journal: Journal,
-) -> None:
+) -> Verification:
     """Save a signature that is no longer listed, with its receipt and its recipients' files.
 
     The signed content is not stored, so there is no copy of a file that has changed.
@@ -202,7 +202,7 @@ def save_stored(
     store.saved(stored.ceremony)
     if receipt:
         save_receipt_next_to(receipt, path, journal, stored.ceremony)
-    save_verification([files], {}, path.parent, journal)
+    return save_verification([files], {}, path.parent, journal)
 
 
 def _stored_payload(stored: StoredSignature, receipt: bytes | None) -> Payload:
@@ -249,6 +249,11 @@ class Verification:
     def command(self) -> str:
         """One command for all files. With ``&&``, a later success cannot hide a failure."""
         return " &&\n".join(filter(None, (file.command for file in self.files)))
+
+    @property
+    def warnings(self) -> tuple[Sentence, ...]:
+        message = say("{file} contains an earlier signature, which may be for other content.")
+        return tuple(message.format(file=name) for name in self.outdated)
 
     @property
     def limitations(self) -> tuple[Sentence, ...]:

@@ -27,8 +27,7 @@ class VerificationRow(QWidget):
         if saved is None:
             return
         self._text = saved.command
-        outdated = say("{file} contains another signature. Do not give it to recipients.")
-        advice = [*(outdated.format(file=name) for name in saved.outdated), *saved.limitations]
+        advice = [*saved.warnings, *saved.limitations]
         if saved.command:
             message = say(
                 "To verify, run the command in {file} next to the signed content. OpenSSL uses"

@@ -129,3 +129,21 @@ def test_reminder_saves_the_same_files_as_the_page(recognising_ui):
     expected = {"release-key.pub.pem", *(f"pay.csv{it}" for it in endings)}
     assert {path.name for path in window.work.iterdir()} == expected
     assert saved_command_succeeds(window.work / "pay.csv.verify.txt")
+
+
+@pytest.mark.parametrize("from_reminder", [False, True])
+def test_earlier_signature_with_the_usual_name_is_pointed_out(recognising_ui, from_reminder):
+    recognising_ui.open_window().log_in()
+    window = ChosenFileWindow(recognising_ui)
+    window.sign(ceremony := window.request())
+    window.write(b"earlier", "pay.csv.sig.der")
+    save = window.page.outcome.save
+    if from_reminder:
+        window.stage.do(lambda flow: flow.forget(ceremony.id))
+        window.page.ending.removed.emit()
+        window.stage.settle()
+        save = window.stage.controller.unsaved.save
+    window.stage.choose(window.work / "pay.csv-2.sig.b64")
+    window.press(save)
+    shown = window.text + window.stage.window.statusBar().currentMessage()
+    assert "pay.csv.sig.der contains an earlier signature" in shown
