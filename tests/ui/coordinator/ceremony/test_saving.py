@@ -102,7 +102,7 @@ def test_files_of_one_save_share_a_name_that_no_earlier_result_has(window, endin
     assert save(window, "pay.csv-2.sig.b64") == expected
     assert earlier.read_bytes() == b"earlier"
     assert saved_command_succeeds(window.work / "pay.csv-2.verify.txt")
-    assert ("pay.csv.sig.der contains another" in window.text) == (ending == ".sig.der")
+    assert ("pay.csv.sig.der contains an earlier" in window.text) == (ending == ".sig.der")
 
 
 def test_batch_is_not_saved_next_to_an_earlier_binary_signature(window):
@@ -131,19 +131,15 @@ def test_reminder_saves_the_same_files_as_the_page(recognising_ui):
     assert saved_command_succeeds(window.work / "pay.csv.verify.txt")
 
 
-@pytest.mark.parametrize("from_reminder", [False, True])
-def test_earlier_signature_with_the_usual_name_is_pointed_out(recognising_ui, from_reminder):
+def test_reminder_points_out_an_earlier_signature_with_the_usual_name(recognising_ui):
     recognising_ui.open_window().log_in()
     window = ChosenFileWindow(recognising_ui)
     window.sign(ceremony := window.request())
     window.write(b"earlier", "pay.csv.sig.der")
-    save = window.page.outcome.save
-    if from_reminder:
-        window.stage.do(lambda flow: flow.forget(ceremony.id))
-        window.page.ending.removed.emit()
-        window.stage.settle()
-        save = window.stage.controller.unsaved.save
+    window.stage.do(lambda flow: flow.forget(ceremony.id))
+    window.page.ending.removed.emit()
+    window.stage.settle()
     window.stage.choose(window.work / "pay.csv-2.sig.b64")
-    window.press(save)
-    shown = window.text + window.stage.window.statusBar().currentMessage()
-    assert "pay.csv.sig.der contains an earlier signature" in shown
+    window.press(window.stage.controller.unsaved.save)
+    shown = window.stage.window.statusBar().currentMessage()
+    assert shown.startswith("pay.csv.sig.der contains an earlier signature")
