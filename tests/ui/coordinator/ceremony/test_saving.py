@@ -143,3 +143,10 @@ def test_reminder_points_out_an_earlier_signature_with_the_usual_name(recognisin
     window.press(window.stage.controller.unsaved.save)
     shown = window.stage.window.statusBar().currentMessage()
     assert shown.startswith("pay.csv.sig.der contains an earlier signature")
+
+
+def test_removing_the_last_operation_shows_the_form_for_a_new_one(window):
+    window.sign(window.request())
+    save(window, "pay.csv.sig.b64")
+    window.press(window.page.outcome.away)
+    assert window.stage.controller.operation.isVisible()
