@@ -15,7 +15,11 @@ from approver_gui.errors import FileAccessError, UsageError
 from approver_gui.flows.backup import archive, with_keys
 from approver_gui.flows.backup.creating import create_backup, is_on_home_drive
 from approver_gui.flows.backup.key_coverage import KeyCoverage, KeyGap
-from approver_gui.flows.backup.restoring import NewerRecordsError, restore_backup
+from approver_gui.flows.backup.restoring import (
+    NewerRecordsError,
+    keys_saved_with,
+    restore_backup,
+)
 from approver_gui.flows.backup.status import BackupConfig
 from approver_gui.journal import Journal
 from approver_gui.keys.sealed import new_recovery_code
@@ -58,6 +62,7 @@ def run(
     open_store: Callable[[], KeyStore] | None = None,
 ) -> ExitCode:
     """Run a subcommand. ``open_store`` is needed only for ``--with-key``."""
+    has_keys = True
     if command_line.command == "backup create":
         creation = command_line.options(_CreateBackupOptions)
         backup = _create(terminal, creation, places, clock, open_store)
@@ -73,17 +78,47 @@ def run(
                 terminal, command_line.options(_RestoreBackupOptions), places, clock(), opened
             )
             return ExitCode.DONE
-        if options.json:
-            terminal.show_json(_fields(backup))
-        else:
-            terminal.show(f"The backup of {utc(backup.made_at)} is complete and readable.")
-            _show_omissions(terminal, backup)
         coverage = KeyCoverage(places, Journal(places.journal_file, clock))
-        _check_keys(terminal, coverage, options.file.absolute().parent, opened.key)
-    if backup.holds:
-        return ExitCode.DONE
-    terminal.warn(archive.BROKEN_JOURNAL)
-    return ExitCode.FILE
+        has_keys = _verify(terminal, options, opened, coverage)
+    if not backup.holds:
+        terminal.warn(archive.BROKEN_JOURNAL)
+    return ExitCode.DONE if backup.holds and has_keys else ExitCode.FILE
+
+
+def _verify(
+    terminal: Terminal,
+    options: _OpenBackupOptions,
+    opened: archive.OpenedBackup,
+    coverage: KeyCoverage,
+) -> bool:
+    """Describe a backup. Returns False if a key's file next to it is damaged or missing."""
+    backup = opened.backup
+    folder = options.file.absolute().parent
+    if options.json:
+        terminal.show_json(_fields(backup))
+    else:
+        terminal.show(f"The records of {utc(backup.made_at)} are complete and readable.")
+        _show_omissions(terminal, backup)
+    readable = with_keys.find_backups(folder).keys
+    gaps = coverage.gaps(folder, opened.key)
+    damaged = {*folder.glob("[!.]*.key-backup.json")} - {file.path for file in readable}
+    lost = {name for name, gap in gaps.items() if gap.is_lost}
+    unknown = keys_saved_with(opened) - coverage.keys.keys()
+    lost |= unknown - {file.name for file in readable}
+    for path in sorted(damaged):
+        terminal.warn(f"The key file {safe_text(path.name)} is damaged or unreadable.")
+    for name in sorted(lost):
+        terminal.warn(f"The backup of key {safe_text(name)} is damaged or missing.")
+    for file in readable:
+        if file.name not in lost:
+            terminal.remark(
+                f"The key file {safe_text(file.path.name)} is well formed. Not checked: whether"
+                " the recovery code and your passphrase decrypt it."
+            )
+    if not readable:
+        terminal.remark("Only the records were checked. Their folder has no usable key file.")
+    show_gaps(terminal, gaps)
+    return not (damaged or lost)
 
 
 def _create(
@@ -168,37 +203,13 @@ def _create(
         )
     if is_new and options.recovery_code_fd is not None:
         terminal.remark("This backup has a new recovery code. --recovery-code-fd was not read.")
-    _check_keys(terminal, KeyCoverage(places, journal), folder.absolute())
+    try:
+        show_gaps(terminal, KeyCoverage(places, journal).gaps(folder.absolute()))
+    except FileAccessError as error:
+        terminal.remark(f"The key files were not checked. {error.detail}")
     if is_on_home_drive(places, folder):
         terminal.remark("The backup is on the same drive as the records. Copy it to another.")
     return backup
-
-
-def _check_keys(
-    terminal: Terminal, coverage: KeyCoverage, folder: Path, verified_key: bytes = b""
-) -> None:
-    """Name the keys that a folder cannot restore, and for ``verify`` every key file in it."""
-    try:
-        if verified_key:
-            _show_key_files(terminal, folder)
-        show_gaps(terminal, coverage.gaps(folder, verified_key))
-    except FileAccessError as error:
-        terminal.remark(f"The key files were not checked. {error.detail}")
-
-
-def _show_key_files(terminal: Terminal, folder: Path) -> None:
-    readable = {backup.path for backup in with_keys.find_backups(folder).keys}
-    for path in sorted({*readable, *folder.glob("[!.]*.key-backup.json")}):
-        name = safe_text(path.name)
-        if path in readable:
-            terminal.remark(
-                f"The key file {name} is well formed. Not checked: whether the recovery code"
-                " and your passphrase decrypt it."
-            )
-        else:
-            terminal.warn(f"The key file {name} is damaged or unreadable.")
-    if not readable:
-        terminal.remark("Only the records were checked. Their folder has no usable key file.")
 
 
 def show_gaps(terminal: Terminal, gaps: Mapping[str, KeyGap]) -> None:

@@ -54,6 +54,7 @@ class KeyGap:
     sentences: tuple[Sentence, ...]
     needs_backup: bool = True  # False if the key only has its own recovery code
     is_elsewhere: bool = False  # whether a current backup was saved outside the folder
+    is_lost: bool = False  # whether the last backup was saved in it, and is damaged or gone
 
 
 class KeyCoverage:
@@ -97,7 +98,8 @@ class KeyCoverage:
                 if not problems and self._has_own_code(name):
                     texts.append(_OWN_CODE)
                 sentences = tuple(text.format(key=name, folder=str(folder)) for text in texts)
-                gaps[name] = KeyGap(sentences, problem is not _OWN_CODE, is_elsewhere)
+                is_lost = self._is_lost(name, folder, content)
+                gaps[name] = KeyGap(sentences, problem is not _OWN_CODE, is_elsewhere, is_lost)
         return gaps
 
     def gaps_of_backup_drive(self) -> dict[str, KeyGap]:
@@ -156,6 +158,24 @@ class KeyCoverage:
         ]
         folders = {os.path.normpath(Path(file).absolute().parent) for file in current if file}
         return bool(current) and folders != {os.path.normpath(folder.absolute())}
+
+    def _is_lost(self, name: str, folder: Path, content: BackupFolder) -> bool:
+        """Return whether a key's last backup was saved in a folder that no longer has it.
+
+        A drive's path can change, so the records that were saved with the key identify it too.
+        """
+        saved = [it for it in self._recorded.get(name, []) if it.entry.text("file")]
+        if not saved:
+            return False
+        last = saved[-1]
+        records = {path.name for path in content.records}
+        was_here = Path(last.entry.text("file")).parent == folder
+        if last.code_id:
+            was_here = _name(last.records_file) in records
+        files = (it for it in content.keys if it.fingerprint == self.keys[name])
+        return was_here and not any(
+            last.entry.text("sha256") in ("", it.sha256) for it in files
+        )
 
     def _has_own_code(self, name: str) -> bool:
         codes = {it.code_id for it in self._recorded.get(name, [])}

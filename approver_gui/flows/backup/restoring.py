@@ -31,7 +31,16 @@ from approver_gui.flows.backup.status import BackupConfig, decisions_in
 from approver_gui.flows.user_files import changing, numbered, read_in_pieces, writing
 from approver_gui.hashing import Hasher
 from approver_gui.home_lock import only_user_of_home
-from approver_gui.journal import MAX_LINE_BYTES, Fact, Journal, JournalEvent
+from approver_gui.journal import (
+    MAX_LINE_BYTES,
+    Fact,
+    Journal,
+    JournalEvent,
+    Task,
+    TaskOutcome,
+    task_event,
+)
+from approver_gui.journal.entry import entry_of
 from approver_gui.journal.verifier import blocks_of, reading
 from approver_gui.journal.writer import unfinished_restore
 from approver_gui.keys import roster
@@ -160,6 +169,18 @@ def count_decisions(opened: OpenedBackup) -> int:
     """Count the decisions in a backup's current and archived journals."""
     blocks = (block for name in opened.names for block in _journal_blocks(opened, name))
     return len({entry.seal for entry in decisions_in(blocks)})
+
+
+def keys_saved_with(opened: OpenedBackup) -> set[str]:
+    """Return the names of the keys that were backed up together with these records."""
+    made_at = utc(opened.backup.made_at)
+    blocks = (block for name in opened.names for block in _journal_blocks(opened, name))
+    lines = (line for it in blocks if made_at.encode() in it for line in it.split(b"\n"))
+    entries = filter(None, (entry_of(line) for line in lines if made_at.encode() in line))
+    begun = task_event(Task.BACKUP, TaskOutcome.BEGUN)
+    return {
+        it.text("key") for it in entries if it.event == begun and it.holds({"made_at": made_at})
+    }
 
 
 def _journal_blocks(opened: OpenedBackup, name: str) -> Iterator[bytes]:

@@ -2,6 +2,7 @@
 """Tests for the output and exit codes of ``backup``."""
 
 import io
+import json
 import os
 import re
 import shutil
@@ -257,6 +258,37 @@ def test_verify_and_keys_list_report_a_damaged_key_file(create, keyed_console, n
         "no readable backup"
         in keyed_console.run("keys", "delete", "mine", "--confirm", "mine").err
     )
+
+
+@pytest.mark.parametrize(
+    ("fate", "here", "elsewhere"),
+    [
+        ("kept", DONE, DONE),
+        ("deleted", FILE, FILE),
+        ("cut", FILE, FILE),
+        ("changed", FILE, DONE),
+    ],
+)
+def test_verify_fails_if_a_key_file_is_damaged_or_missing(
+    create, keyed_console, new, fate, here, elsewhere
+):
+    created = with_key(create, "--json").json
+    path = Path(created["key_file"])
+    text = path.read_text()
+    secret = max((it for it in json.loads(text).values() if isinstance(it, str)), key=len)
+    changed = text.replace(secret, secret[:100] + "AB"[secret[100] == "A"] + secret[101:])
+    path.write_text({"cut": text[:50], "changed": changed}.get(fate, text))
+    if fate == "deleted":
+        path.unlink()
+    drive = path.parent.rename(path.parent.with_name("other mount point"))
+    arguments = "verify", drive / Path(created["file"]).name, created["recovery_code"]
+    assert [with_code(it, *arguments).code for it in (keyed_console, new)] == [here, elsewhere]
+
+
+def test_verify_passes_records_whose_key_was_never_saved_with_them(create, keyed_console):
+    created = create("--json").json
+    ended = with_code(keyed_console, "verify", created["file"], created["recovery_code"])
+    assert (ended.code, "Only the records were checked" in ended.err) == (DONE, True)
 
 
 def test_drive_that_got_only_the_records_is_reported_after_it_is_unplugged(
