@@ -87,6 +87,10 @@ def test_set_up_reports_a_rejection_that_is_not_in_its_folder(tmp_path, front_en
         team.issue_token(job, front_end, [team.shared], overrides=True)
         (token,) = team.ledger.latest(job)
         team.reply("user4", token, rejects=True, front_end=FrontEnd.COMMAND, fate=fate)
+        if front_end is FrontEnd.COMMAND:  # It needs the name that its refusal prints.
+            team.execute(job, overrides=True)
+            team.issue_token(job, front_end, [team.shared], overrides=True)
+            (token,) = team.ledger.latest(job)
         for approver in APPROVERS[:2]:
             team.reply(approver, token, front_end=FrontEnd.FLOW)
         team.execute(job, overrides=True)

@@ -11,7 +11,6 @@ from approver_gui.flows.ceremony.operations.kinds import Operation, SignPayload
 from approver_gui.flows.ceremony.operations.payload import MAX_CONTENT_BYTES
 from approver_gui.flows.ceremony.record import index_of
 from approver_gui.flows.ceremony.rejections.objections import (
-    blocked_message,
     is_in_roster,
     rejected_by,
 )
@@ -115,14 +114,13 @@ def request_for(
     return replace(request, evidence=evidence)
 
 
-def deliver_rejections(ask: SendRequest, ceremony: Ceremony, journal: Journal) -> Sentence:
+def deliver_rejections(
+    ask: SendRequest, ceremony: Ceremony, operation: SignPayload, journal: Journal
+) -> Sentence:
     """Let an executor record a ceremony's rejections, and return why the token ends.
 
     The token is sent without approvals, so nothing can be signed.
     """
-    operation = ceremony.operation
-    if not (ceremony.requester.is_executor and isinstance(operation, SignPayload)):
-        return blocked_message(ceremony)
     message = say("The executor did not record the rejection: {why} {hint}")
     why = say("It does not verify with a key in the executor's roster.")
     try:

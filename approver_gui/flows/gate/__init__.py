@@ -2,8 +2,8 @@
 """The gate, which decides whether an operation, a policy change or a merge may go ahead.
 
 ``collector`` reads the replies, and ``objections`` decides. A front end only displays the
-objections and passes a reason. The approver's process loads this package, so it imports no
-coordinator code.
+objections and passes an answer: a reason and, in a command, the ``names`` of the rejections.
+The approver's process loads this package, so it imports no coordinator code.
 
 To add an objection, add its ``Kind`` with a row in ``REMEDY`` and ``_WORDING``, create it where
 its facts are known (for an execution, in ``flows/ceremony/final_check.py``), and give it a row

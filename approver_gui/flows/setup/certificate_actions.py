@@ -39,7 +39,7 @@ from approver_gui.flows.setup.action_base import (
     require_typed,
 )
 from approver_gui.flows.setup.authority_management import texts_of
-from approver_gui.flows.setup.config import MAX_REASON_CHARACTERS
+from approver_gui.flows.setup.config import MAX_PLAN_REASON_CHARACTERS
 from approver_gui.flows.setup.facts import (
     InitialisationAttempt,
     SetupFacts,
@@ -173,10 +173,10 @@ class CertificateActions(ClusterInfo):
                 findings_text(facts.stops),
                 say("A check with the verdict Stop cannot be accepted. Resolve it first."),
             )
-        if not is_reason(reason) or len(reason) > MAX_REASON_CHARACTERS:
+        if not is_reason(reason) or len(reason) > MAX_PLAN_REASON_CHARACTERS:
             message = say("To accept a warning, give a reason of {least} to {most} characters.")
             raise wrong_state_error(
-                message.format(least=MIN_REASON_CHARACTERS, most=MAX_REASON_CHARACTERS),
+                message.format(least=MIN_REASON_CHARACTERS, most=MAX_PLAN_REASON_CHARACTERS),
                 say("Explain why you accept the warning. Other people will read this reason."),
             )
         chosen = [

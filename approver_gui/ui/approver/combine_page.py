@@ -35,7 +35,7 @@ from approver_gui.text import say
 from approver_gui.tokens.approval_count import FileFinding
 from approver_gui.tokens.codec import comparison_digest, dump, token_start
 from approver_gui.tokens.rejection import Rejection
-from approver_gui.tokens.sheet import MAX_REASON_CHARACTERS
+from approver_gui.tokens.sheet import MAX_SHEET_REASON_CHARACTERS
 from approver_gui.tokens.statements import as_title, meaning
 from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.approver.token_facts import TokenCountdown, bare_token_words
@@ -50,7 +50,7 @@ from approver_gui.ui.controls.blocks import (
     icon_button,
 )
 from approver_gui.ui.controls.dialogs import TaskDialog, ask_files, ask_new_file, ask_to_discard
-from approver_gui.ui.controls.fields import NumberField
+from approver_gui.ui.controls.fields import NumberField, reason_problem
 from approver_gui.ui.controls.layouts import (
     FlowLayout,
     ResponsiveRow,
@@ -199,13 +199,16 @@ class SaveRejectedDialog(TaskDialog):
         super().__init__(title, tr("Save anyway..."), parent, role="")
         messages = messages_of(result.objections)
         self.put_above(*(MessagePanel("doubt", "", translate(it)) for it in messages))
-        self.reason = QLineEdit(maxLength=MAX_REASON_CHARACTERS)
+        self.reason = QLineEdit(maxLength=MAX_SHEET_REASON_CHARACTERS)
         if needs_reason:
             self.note(tr("The journal records the rejection and your reason."))
             self.field(tr("Reason"), self.reason).setFocus()
 
     def is_complete(self) -> bool:
         return self.is_filled_in()
+
+    def missing_input(self) -> str:
+        return reason_problem(self.reason.text())
 
     def submit(self) -> None:
         self.succeed()

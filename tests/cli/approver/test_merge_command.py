@@ -32,7 +32,7 @@ from tests.builders import (
     fields_of,
 )
 from tests.cli.codes import DONE, FILE, REFUSED, TOO_FEW, USAGE
-from tests.cli.console import everything_below, run_directly
+from tests.cli.console import everything_below, printed_despite, run_directly
 from tests.flows.harness import pem_of
 from tests.keys.stand_ins import a_key, another_key
 from tests.pki.foreign_drafts import certificate_of
@@ -206,7 +206,13 @@ def test_merge_skips_invalid_files_and_counts_the_rest(coordinator):
         "missing.json",
         coordinator.sign("user2"),
         coordinator.sign("user3"),
-        more=("--json", "--override-reason", "user3 did not send it"),
+        more=(
+            "--json",
+            "--override-reason",
+            "user3 did not send it",
+            "--despite",
+            f"user2-{ORIGINAL.digest.hex()[:6]}",
+        ),
     )
     assert (ended.code, ended.json["verdict"]) == (DONE, "doubt")
     assert [approval.username for approval in coordinator.merged().approvals] == [
@@ -258,7 +264,7 @@ def rejection_of(digest):
         ("original.user3.rejected.json", "other", DONE, False),
         ("original.user3.rejected.json", "damaged", REFUSED, False),
         ("payments.rejected.json", "damaged", DONE, True),
-        ("original.user3.rejected.png", "damaged", REFUSED, False),
+        ("original.user3.rejected.png", "damaged", DONE, True),
     ],
 )
 def test_merge_and_tally_read_the_folders_of_their_files(
@@ -282,7 +288,6 @@ def test_merge_and_tally_read_the_folders_of_their_files(
     [
         ("original.user3.rejected.json", None, "Resolve the objection with the approver."),
         ("original.user3.rejected.json", 9, "If it is not a rejection, remove the file."),
-        ("original.user3.rejected.png", 9, "Scan the image"),
     ],
 )
 def test_merge_says_how_to_resolve_an_objection(coordinator, name, size, advice):
@@ -302,15 +307,19 @@ def test_merge_needs_a_reason_if_a_folder_is_too_large_to_read(coordinator):
     assert (refused.code, coordinator.out.exists()) == (REFUSED, False)
     assert f"{coordinator.folder} has more than 20000 entries" in refused.out + refused.err
     assert "Move the unrelated files" in refused.out
-    assert coordinator.merge(*files, more=("--override-reason", "All agreed")).code == DONE
+    answer = "--override-reason", "All agreed", *printed_despite(refused)
+    assert coordinator.merge(*files, more=answer).code == DONE
 
 
 def test_merge_records_the_reason_for_an_override_and_does_not_print_blocked(coordinator):
     data = rejection_of(ORIGINAL.digest)
     files = *map(coordinator.sign, ("user1", "user2")), coordinator.put("no.json", data)
-    assert coordinator.merge(*files, more=("--override-reason", " ")).code == REFUSED
+    unnamed = coordinator.merge(*files, more=("--override-reason", "Checked", "--json"))
+    names = printed_despite(unnamed)
+    assert (unnamed.code, names[1].startswith("user3-")) == (REFUSED, True)
+    assert coordinator.merge(*files, more=("--override-reason", ".", *names)).code == REFUSED
 
-    ended = coordinator.merge(*files, more=("--override-reason", "Checked"))
+    ended = coordinator.merge(*files, more=("--override-reason", "Checked", *names))
 
     assert (ended.code, "Blocked" in ended.out, "Overridden" in ended.out) == (
         DONE,

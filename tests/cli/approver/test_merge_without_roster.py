@@ -16,7 +16,7 @@ from approver_gui.tokens.codec import parse
 from approver_gui.tokens.voters import Policy
 from tests.builders import a_file, a_service_token, a_signature, an_approval
 from tests.cli.codes import DONE, REFUSED, TOO_FEW, USAGE
-from tests.cli.console import Console, piped
+from tests.cli.console import Console, piped, printed_despite
 from tests.flows.approving.operation import write_token
 from tests.hsm.approvers import key_of
 from tests.keys.stand_ins import PASSPHRASE
@@ -113,10 +113,11 @@ def test_key_file_is_never_called_the_registered_key(custodian):
 
     ended = custodian.run("tally", "token.json", *files, "--need", 2)
 
-    report, caveat = ended.out.strip().rsplit("\n", 1)
+    report, caveat, limits = ended.out.strip().rsplit("\n", 2)
     assert "matches ann.pub" in report
     assert "registered" not in report
     assert caveat.startswith("Only the cluster can check")
+    assert "whether the key is still shared" in limits
 
 
 def test_user_prefix_names_key_and_signature(custodian):
@@ -300,7 +301,9 @@ def test_rejection_needs_a_reason_but_no_roster_even_if_only_the_journal_has_it(
     ):
         assert (ended.code, "Forged" in ended.json["rejections"][0]) == (REFUSED, True)
     assert not Path("out.json").exists()
-    assert merge(custodian, *files, "--override-reason", "cat misread it").code == DONE
+    refused = merge(custodian, *files, *(reason := ("--override-reason", "cat misread it")))
+    assert refused.code == REFUSED
+    assert merge(custodian, *files, *reason, *printed_despite(refused)).code == DONE
     assert written() == expected("ann", "ben")
 
 

@@ -14,6 +14,7 @@ from approver_gui.flows.approving.folder_search import collect_related_files
 from approver_gui.flows.approving.replies import signed_rejection
 from approver_gui.flows.exchange.withdrawals import dump_notice
 from approver_gui.journal import examine
+from approver_gui.keys.roster import dump as dump_roster
 from approver_gui.signing import parse
 from approver_gui.text import first_words
 from approver_gui.tokens import operation_file
@@ -24,6 +25,7 @@ from tests.cli.console import AS_USER1, Console, everything_below, output_of
 from tests.flows.approving.checksums import ARCHIVE, WRONG_CHECKSUM
 from tests.flows.approving.operation import a_sheet, key_token, write_token
 from tests.flows.approving.payment_attempts import NEW_AMOUNT, SALARIES, send_payments
+from tests.flows.cluster_harness import a_roster
 from tests.keys.stand_ins import OTHER_PASSPHRASE, PASSPHRASE, a_store, another_key
 from tests.kill_points import killed_at_every_step
 
@@ -99,6 +101,22 @@ def test_wrong_passphrase_signs_nothing(keyed_console, tokens, out):
     assert sign(keyed_console, tokens, out, typed=[OTHER_PASSPHRASE]).code == LOCKED
     assert not recorded(keyed_console, "approval_decided")
     assert not everything_below(out)
+
+
+def test_notices_receipts_and_rosters_are_skipped_unless_there_is_nothing_else(
+    keyed_console, tokens, out, tmp_path
+):
+    others = {
+        "old.withdrawn.txt": dump_notice("0a1b2c3d", ["00" * 32]),
+        "policy-2.roster.json": dump_roster(a_roster()),
+        "old.receipt.json": b'{"format": "approver-gui/receipt/1"}',
+    }
+    for name, data in others.items():
+        (tmp_path / name).write_bytes(data)
+    paths = [tmp_path / name for name in others]
+    assert sign(keyed_console, paths, out, typed=()).code == REFUSED
+    assert sign(keyed_console, [*paths, *tokens], out).code == DONE
+    assert saved_approvals(keyed_console, out) == digests_of(tokens)
 
 
 @pytest.mark.parametrize(

@@ -4,6 +4,7 @@
 import os
 import re
 import shutil
+from pathlib import Path
 
 import pytest
 
@@ -14,7 +15,7 @@ from approver_gui.hsm.requests import GenerateToken, Sign
 from approver_gui.tokens.codec import parse
 from approver_gui.tokens.operation_file import parse_operation
 from tests.cli.codes import DONE, REFUSED, TOO_FEW
-from tests.cli.console import Console
+from tests.cli.console import Console, printed_despite
 from tests.cli.execute_harness import BatchTerminal, ExecuteHarness, both_approve
 from tests.cli.request_steps import request_signature
 from tests.cli.transaction_terminal import TransactionTerminal
@@ -45,7 +46,13 @@ def test_only_a_new_rejection_image_is_named_outside_an_operation_folder(termina
             (terminal.drive / name).write_bytes(b"blurred")
 
     (terminal.drive / "rejection-old.png").write_bytes(b"old")
-    ended = terminal.sign("--override-reason", "Asked", meanwhile=[put, both_approve(terminal)])
+    ended = terminal.sign(
+        "--override-reason",
+        "Asked",
+        "--despite",
+        "rejection.png",
+        meanwhile=[put, both_approve(terminal)],
+    )
     assert re.findall("for a rejection: (.*)", ended.err) == ["rejection.png"]
     assert ended.code == DONE
 
@@ -74,7 +81,7 @@ def test_any_image_is_named_in_an_operation_folder(terminal):
     assert re.findall("for a rejection: (.*)", ended.err) == ["IMG_1.jpg"]
 
 
-def test_rejection_exits_with_3_until_a_reason_is_given(terminal):
+def test_rejection_exits_with_3_until_it_is_named_with_a_reason(terminal):
     ended = terminal.sign("--json", meanwhile=[reject(terminal)])
     assert (ended.code, terminal.waits < 5) == (REFUSED, True)
     assert "--override-reason" in ended.json["words"]
@@ -84,10 +91,8 @@ def test_rejection_exits_with_3_until_a_reason_is_given(terminal):
         assert (ended.code, len(ended.json["rejections"])) == (REFUSED, 1)
     assert terminal.desk.asked_for(Sign) == 0
     terminal.next_token()
-    assert (
-        terminal.sign("--override-reason", "Checked", meanwhile=[both_approve(terminal)]).code
-        == DONE
-    )
+    answer = "--override-reason", "Checked", *printed_despite(ended)
+    assert terminal.sign(*answer, meanwhile=[both_approve(terminal)]).code == DONE
 
 
 def test_rejection_ends_if_its_user_approves_the_next_token(terminal):
@@ -159,14 +164,12 @@ def test_old_image_with_a_reused_token_name_does_not_block(terminal):
     assert terminal.sign(meanwhile=[both_approve(terminal)]).code == DONE
 
 
-def test_closed_subfolder_that_appears_during_the_run_blocks(terminal, close_folder):
+def test_closed_subfolder_that_appears_during_the_run_gets_one_warning(terminal, close_folder):
     close_folder(terminal.drive / "old")
-    script = [lambda: close_folder(terminal.drive / "user1"), both_approve(terminal)]
-    with pytest.raises(RefusedError) as refusal:
-        terminal.sign("--wait", "5", meanwhile=script)
-    assert str(refusal.value.detail) == (
-        f"{terminal.drive / 'user1'} may contain a rejection, but this account cannot open it."
-    )
+    script = [lambda: close_folder(terminal.drive / "private"), both_approve(terminal)]
+    ended = terminal.sign(meanwhile=script)
+    assert (ended.code, ended.err.count("private")) == (DONE, 1), ended.err
+    assert "old may contain" not in ended.err
 
 
 def test_rejection_stops_only_its_own_file_of_a_batch(tmp_path):
@@ -176,16 +179,18 @@ def test_rejection_stops_only_its_own_file_of_a_batch(tmp_path):
     assert terminal.saved() == ["a.json.sig.b64", "c.json.sig.b64"]
 
 
-@pytest.mark.parametrize("reason", ["", "Checked"])
-def test_rejection_of_one_part_applies_to_the_whole_transaction(tmp_path, reason):
+def test_rejection_of_one_part_applies_to_the_whole_transaction_and_has_one_name(tmp_path):
     terminal = TransactionTerminal(tmp_path)
     script = [reject(terminal, "tokens/token.part2.json"), terminal.approve()]
-    ended = terminal.sign("--override-reason", reason, meanwhile=script)
-    receipts = [
-        parse_receipt(p.read_bytes()) for p in terminal.out.parent.glob("*.receipt.json")
-    ]
-    expected = (DONE, [1, 1, 1]) if reason else (REFUSED, [])
-    assert (ended.code, [len(receipt.rejections) for receipt in receipts]) == expected
+    refused = terminal.sign("--override-reason", "Checked", meanwhile=script)
+    _option, name = printed_despite(refused)
+    assert (refused.code, terminal.desk.asked_for(Sign)) == (REFUSED, 0)
+    for path in terminal.token.parent.iterdir():
+        path.unlink()
+    answer = "--override-reason", "Checked", "--despite", name
+    assert terminal.sign(*answer, meanwhile=[terminal.approve()]).code == DONE
+    receipts = map(Path.read_bytes, terminal.out.parent.glob("*.receipt.json"))
+    assert [len(parse_receipt(it).rejections) for it in receipts] == [1, 1, 1]
 
 
 def test_rejection_behind_many_newer_files_is_read_before_signing(terminal):
@@ -313,11 +318,16 @@ def test_damaged_rejection_blocks_the_next_run_after_its_folder_has_gone(termina
     terminal.drive = terminal.folder / "another folder"
     terminal.drive.mkdir()
     terminal.next_token()
-    with pytest.raises(RefusedError, match="stick is no longer connected"):
+    with pytest.raises(RefusedError, match="stick is no longer connected") as raised:
         terminal.sign("--wait", "30", meanwhile=[both_approve(terminal)])
     assert terminal.desk.asked_for(Sign) == 0
     terminal.next_token()
-    ended = terminal.sign("--override-reason", "I asked", meanwhile=[both_approve(terminal)])
+    ended = terminal.sign(
+        "--override-reason",
+        "I asked",
+        *printed_despite(raised.value),
+        meanwhile=[both_approve(terminal)],
+    )
     assert ended.code == DONE
 
 

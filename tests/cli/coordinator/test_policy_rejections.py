@@ -9,7 +9,7 @@ from approver_gui.journal import JournalEvent
 from approver_gui.keys.signers import signature_over
 from approver_gui.tokens import policy, rejection
 from tests.cli.codes import DONE, REFUSED
-from tests.cli.console import output_of
+from tests.cli.console import output_of, printed_despite
 from tests.cli.roster_console import RosterConsole
 from tests.hsm.approvers import key_of
 
@@ -57,7 +57,8 @@ def test_rejected_change_is_adopted_only_with_a_recorded_reason(governed, is_giv
     assert REASON in output_of(ended)
     reply.unlink()
     assert governed.adopt(path).code == REFUSED
-    assert governed.adopt(path, *OVERRIDE).code == DONE
+    assert (unnamed := governed.adopt(path, *OVERRIDE)).code == REFUSED
+    assert governed.adopt(path, *OVERRIDE, *printed_despite(unnamed)).code == DONE
     changed = governed.last(JournalEvent.RULES_CHANGED)
     assert changed.text("override_reason") == OVERRIDE[1]
     assert changed.texts("overridden") == (
@@ -89,7 +90,8 @@ def test_rejection_that_cannot_be_checked_blocks_until_a_reason_is_given(governe
     if not is_damaged:
         reply.unlink()
         assert governed.adopt(path).code == REFUSED
-    assert governed.adopt(path, *OVERRIDE).code == DONE
+    assert (unnamed := governed.adopt(path, *OVERRIDE)).code == REFUSED
+    assert governed.adopt(path, *OVERRIDE, *printed_despite(unnamed)).code == DONE
     assert governed.last(JournalEvent.RULES_CHANGED).text("override_reason") == OVERRIDE[1]
 
 

@@ -2,6 +2,7 @@
 """Tests for ``execute`` with payments or a CRL number that this computer has already signed."""
 
 import re
+from functools import partial
 
 import pytest
 from cryptography import x509
@@ -9,8 +10,9 @@ from cryptography import x509
 from approver_gui.flows.cluster.cluster_connection import Local
 from approver_gui.flows.gate.objections import ObjectionError
 from approver_gui.hsm.requests import GenerateToken, Sign
+from approver_gui.tokens.codec import parse
 from tests.cli.codes import DONE, REFUSED
-from tests.cli.console import Console
+from tests.cli.console import Console, printed_despite
 from tests.cli.execute_harness import (
     BatchTerminal,
     ExecuteHarness,
@@ -20,6 +22,7 @@ from tests.cli.execute_harness import (
 )
 from tests.cli.request_steps import create_request
 from tests.flows.approving.payment_attempts import NEW_AMOUNT, SALARIES, as_csv, invoices
+from tests.flows.ceremony.replies import token_rejection
 from tests.flows.cluster_harness import ecdsa
 from tests.flows.evidence.exports import StoringCoordinator
 from tests.pki.foreign_drafts import certificate_of, crl_draft
@@ -60,6 +63,23 @@ def test_repeat_gets_a_token_only_with_an_answer(terminal, is_reviewed, data, re
         *what, "--out", terminal.out, *answer, meanwhile=[both_approve(terminal)]
     )
     assert (ended.code, "first.csv" in ended.err) == (DONE, True)
+
+
+def test_reason_for_a_correction_does_not_pass_its_rejection(terminal):
+    sign_in_a_window(terminal, FIRST)
+    what = "--sign", write_input(terminal, "pay.csv", CORRECTED), "--key", "release-key"
+    run = partial(terminal.run, *what, "--out", terminal.out)
+    reason = "--override-reason", "The bank refused it"
+
+    def reject():
+        name, data = token_rejection(parse(terminal.token.read_bytes()), "user1")
+        (terminal.drive / name).write_bytes(data)
+
+    refused = run(*reason, meanwhile=[reject, both_approve(terminal)])
+    assert (refused.code, terminal.desk.asked_for(Sign)) == (REFUSED, 1)
+    terminal.next_token()
+    answer = *reason, *printed_despite(refused)
+    assert run(*answer, meanwhile=[both_approve(terminal)]).code == DONE
 
 
 def test_command_ends_at_once_if_the_payments_are_signed_while_it_waits(terminal):

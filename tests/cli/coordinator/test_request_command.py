@@ -22,7 +22,7 @@ from approver_gui.tokens.codec import parse
 from approver_gui.tokens.request_file import parse_request
 from approver_gui.tokens.voters import Policy
 from tests.cli.codes import DONE, REFUSED, TOO_FEW
-from tests.cli.console import PASSPHRASE, Console, run_directly
+from tests.cli.console import PASSPHRASE, Console, printed_despite, run_directly
 from tests.cli.execute_harness import FIRST_CA, AdminTerminal, ExecuteHarness, root_pem
 from tests.cli.request_steps import (
     approver_console,
@@ -375,6 +375,31 @@ def test_status_exits_with_3_if_enough_accept_but_one_rejects(tmp_path, rejecter
     ended = console.run(*status, "--watch", terminal.drive)
     assert (ended.code, ended.json["ready"]) == (REFUSED, False)
     assert "must approve a new token" in ended.err
+    status += "--watch", terminal.drive, "--override-reason", "Agreed"
+    assert console.run(*status).code == REFUSED
+    assert console.run(*status, *printed_despite(ended)).json["ready"] is True
+
+
+def test_status_gives_each_file_of_a_batch_its_own_answer(tmp_path):
+    terminal, coordinator = ExecuteHarness(tmp_path), Console(tmp_path / "coordinator")
+    (files := tmp_path / "files").mkdir()
+    for name in "ab":
+        (files / name).write_text(f"Release {name}")
+    options = "--sign", files, "--key", "release-key", "--out", terminal.drive
+    created = run_in_session(
+        terminal, coordinator, request_command.create, ("request", "create"), *options
+    )
+    paths = {row["payload"]: Path(row["file"]) for row in created.json["requests"]}
+    for name, path in paths.items():
+        for reply in save_replies(path, "user2", "user3"):
+            reply.rename(reply.with_name(f"{name}.{reply.name}"))
+    save_replies(paths["b"], "user1", make=rejection_of)
+    folders = terminal.drive, "--watch", terminal.drive
+    ended = coordinator.run(
+        "request", "status", *folders, "--roster", terminal.roster, "--json"
+    )
+    ready = {row["payload"]: row["ready"] for row in ended.json["requests"]}
+    assert (ended.code, ready) == (REFUSED, {"a": True, "b": False})
 
 
 def test_status_names_a_missing_roster_and_checks_the_rejection_again(tmp_path):

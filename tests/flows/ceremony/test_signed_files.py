@@ -2,18 +2,27 @@
 """Tests for the objections to payment files and CRLs that conflict with signed ones."""
 
 from datetime import timedelta
+from functools import partial
 
 import pytest
 from cryptography import x509
 
 from approver_gui.errors import FileAccessError, HsmRefusedError
 from approver_gui.flows.ceremony.model import Executed, ReadyToExecute
+from approver_gui.flows.ceremony.reviews.requests import ReviewRequests
+from approver_gui.flows.ceremony.reviews.store import RequestStore
 from approver_gui.flows.evidence.history import settle
 from approver_gui.flows.gate.collector import ReplyCollector
-from approver_gui.flows.gate.objections import Kind, Objection, ObjectionError, decide
+from approver_gui.flows.gate.objections import (
+    UNANSWERED,
+    Kind,
+    Objection,
+    ObjectionError,
+    decide,
+)
 from approver_gui.hsm.requests import GenerateToken, Sign
 from approver_gui.hsm.types import Hash
-from approver_gui.journal import JournalEvent
+from approver_gui.journal import Journal, JournalEvent
 from approver_gui.keys.algorithms import KeyKind
 from approver_gui.text import say
 from tests.flows.approving.payment_attempts import (
@@ -31,6 +40,7 @@ from tests.flows.cluster_harness import (
     fail_after,
     fail_before,
     hsm_refusal,
+    public_key_of,
     unknown_outcome,
     zeroed_signature,
 )
@@ -187,7 +197,8 @@ def test_honest_routine_needs_no_answer(custodian, payments):
             sign(custodian, b"Release 1.0\n")
         pass_days(custodian, 28)
     sign(custodian, payments(invoices(1000)))
-    sign(custodian, payments([invoices(1000)[0], *invoices(3000)[1:]]))
+    instalment = invoices(1000)[0]._replace(amount=12)
+    sign(custodian, payments([instalment, *invoices(3000)[1:]]))
     assert custodian.asked_for(Sign) == 8
 
 
@@ -220,13 +231,96 @@ def test_replacements_never_become_routine(custodian, payments):
     assert refusal(custodian, payments(TOP_UP)).kind is Kind.SIGNED_PAYMENTS
 
 
-def test_file_is_compared_for_thirty_days(custodian, payments):
-    data = payments(invoices(1000))
+def test_file_without_invoice_numbers_is_compared_for_thirty_days(custodian):
+    data = as_csv(SALARIES, custodian.clock().date() + timedelta(days=29))
     sign(custodian, data)
     pass_days(custodian, 29)
     assert refusal(custodian, data).kind is Kind.SIGNED_FILE
     pass_days(custodian, 2)
     assert isinstance(approved(custodian, data).stage, ReadyToExecute)
+
+
+def test_signed_invoice_is_asked_about_at_any_time_and_instalments_only_once(
+    custodian, payments
+):
+    sign(custodian, payments(invoices(1000)))
+    pass_days(custodian, 400)
+    again = payments([invoices(1000)[0], *invoices(3000)[1:]])
+    assert refusal(custodian, again).kind is Kind.SIGNED_PAYMENTS
+    sign(custodian, again, DIFFERENT)
+    pass_days(custodian, 30)
+    sign(custodian, payments([invoices(1000)[0], *invoices(5000)[1:]]))
+    assert custodian.asked_for(Sign) == 3
+
+
+def test_invoice_of_a_corrected_file_is_still_asked_about(custodian, payments):
+    sign(custodian, payments(invoices(1000)))
+    sign(custodian, payments(changed(invoices(1000), "Elm", account=9944)), REASON)
+    pass_days(custodian, 60)
+    again = payments([invoices(1000)[0], *invoices(3000)[1:]])
+    assert refusal(custodian, again).kind is Kind.SIGNED_PAYMENTS
+
+
+def test_bare_number_is_an_invoice_unless_it_is_the_payees_only_one(custodian, payments):
+    def bare(first):
+        return [row._replace(reference=row.reference.split()[1]) for row in invoices(first)]
+
+    for first in (1000, 1000, 3000):  # The second file may be a standing order.
+        sign(custodian, payments(bare(first)))
+        pass_days(custodian, 31)
+    again = payments([bare(3000)[0], *bare(5000)[1:]])
+    assert refusal(custodian, again).kind is Kind.SIGNED_PAYMENTS
+
+
+@pytest.mark.parametrize(("rows", "is_asked"), [(SALARIES, True), (NEW_AMOUNT, False)])
+def test_first_run_is_asked_about_a_week_later_if_only_its_date_differs(
+    custodian, payments, rows, is_asked
+):
+    sign(custodian, payments(SALARIES))
+    pass_days(custodian, 7)
+    objections = custodian.flow.signed_files.objections(
+        signing(custodian, payments(rows)),
+        public_key_of(custodian.cluster.state, "release-key"),
+    )
+    assert bool(objections) is is_asked
+
+
+def test_reset_of_the_policy_keeps_the_signed_files_but_not_a_refused_one(custodian, payments):
+    signed, refused = payments(SALARIES), as_csv(TOP_UP * 2, "")
+    sign(custodian, signed)
+    custodian.journal.record(
+        JournalEvent.EXECUTION_REFUSED, ceremony=sign(custodian, refused).id
+    )
+    path = custodian.journal.path
+    path.rename(path.with_name(f"{path.stem}.set-aside-20270131T140500Z.jsonl"))
+    custodian.clock.move(hours=1)
+    custodian.journal = Journal(path, custodian.clock)
+    custodian.flow = custodian.new_flow()
+    custodian.log_in()
+    assert refusal(custodian, signed).kind is Kind.SIGNED_FILE
+    assert isinstance(approved(custodian, refused).stage, ReadyToExecute)
+
+
+def test_request_keeps_its_answer_only_for_the_files_that_it_named(
+    custodian, payments, tmp_path
+):
+    store = RequestStore(tmp_path / "requests")
+    reviews = ReviewRequests(store, custodian.journal, custodian.clock)
+    sign(custodian, payments(SALARIES))
+    operation = signing(custodian, payments(NEW_AMOUNT))
+    create = partial(reviews.create, custodian.flow, [operation])
+    with pytest.raises(ObjectionError) as raised:
+        create(clearance=UNANSWERED)
+    shown = raised.value.objections
+    (stored,) = create(clearance=decide(shown, "The bank refused it", shown))
+    with pytest.raises(ObjectionError):  # A command needs its own options.
+        reviews.issue(custodian.flow, stored, clearance=NO_ANSWER)
+    ceremony = reviews.issue(custodian.flow, stored).ceremonies[-1]
+    assert ceremony.clearance.reason == "The bank refused it"
+    custodian.flow.forget(ceremony.id)
+    sign(custodian, payments(NEW_AMOUNT[::-1]), REASON)
+    with pytest.raises(ObjectionError):
+        reviews.issue(custodian.flow, stored)
 
 
 def test_file_with_an_outdated_date_counts_as_due_when_it_is_signed(custodian):

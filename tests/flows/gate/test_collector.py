@@ -19,7 +19,7 @@ from approver_gui.flows.exchange.watched_folder import (
     FolderContent,
 )
 from approver_gui.flows.gate.collector import ReplyCollector, read_replies
-from approver_gui.flows.gate.objections import Kind
+from approver_gui.flows.gate.objections import Kind, closed_message
 from approver_gui.tokens import operation_file, rejection
 from approver_gui.tokens.content import rejection_scope
 from approver_gui.tokens.sheet import (
@@ -260,7 +260,9 @@ def test_destination_is_absent_unless_it_is_connected_or_silent(tmp_path):
     assert str(objection.message).startswith(f"{gone} is not connected")
 
 
-def test_closed_subfolder_or_image_counts_only_if_it_is_new_or_changed(tmp_path, close_folder):
+def test_closed_subfolder_warns_and_image_counts_only_if_it_is_new_or_changed(
+    tmp_path, close_folder
+):
     for name in ("old", "old-inner/a/closed", "changed"):
         close_folder(tmp_path / name)
     put(tmp_path / "rejection-old.png")
@@ -278,22 +280,37 @@ def test_closed_subfolder_or_image_counts_only_if_it_is_new_or_changed(tmp_path,
     def names(is_selected) -> set[str]:
         return {it.path.relative_to(tmp_path).as_posix() for it in filter(is_selected, entries)}
 
-    new = {"new", "inner/a/closed", "changed", "rejection.png"}
-    assert names(collector.is_new_reply) == new
+    assert names(collector.is_new_reply) == {"rejection.png"}
+    warned = [str(it.message) for it in collector.objections(read_everything(collector))]
+    assert sorted(it for it in warned if "cannot open" in it) == [
+        str(closed_message(tmp_path / name)) for name in ("changed", "inner/a/closed", "new")
+    ]
     assert names(collector.is_old) == {"old", "old-inner/a/closed", "rejection-old.png"}
 
 
-def test_system_folders_and_entries_outside_the_watched_folder_never_count():
+def test_system_folders_and_folders_outside_the_watched_folder_raise_no_warning(
+    tmp_path, close_folder
+):
+    collector = ReplyCollector([tmp_path / "other"])
+    for name in ("watched", "other"):
+        (tmp_path / name).mkdir()
+    collector.begin(tmp_path / "watched")
+    for name in ("watched/ann", "watched/Lost+Found", "other/ann"):
+        close_folder(tmp_path / name)
+    (warning,) = collector.objections(read_everything(collector))
+    assert (warning.kind, warning.message) == (
+        Kind.UNRELATED_FILE,
+        closed_message(tmp_path / "watched/ann"),
+    )
+
+
+def test_entry_without_a_digest_is_never_old():
     unknown = UnreadEntry(Path("watched", DAMAGED), UnreadKind.DAMAGED)
-    collector = ReplyCollector(baselines={Path("watched"): frozenset([unknown])})
-    paths = map(Path, ("watched/ann", "watched/Lost+Found", "other/ann"))
-    entries = (UnreadEntry(path, UnreadKind.FOLDER) for path in paths)
-    assert [*map(collector.is_new_reply, entries)] == [True, False, False]
-    assert not collector.is_old(unknown)  # Without a digest, it may have changed.
+    assert not ReplyCollector(baselines={Path("watched"): frozenset([unknown])}).is_old(unknown)
 
 
 def test_folder_that_cannot_be_listed_has_no_baseline_so_all_its_entries_are_new(tmp_path):
     collector = ReplyCollector()
     assert collector.baseline_of(tmp_path / "usb") == {}
     collector.begin(tmp_path / "usb")
-    assert collector.is_new_reply(UnreadEntry(tmp_path / "usb/ann", UnreadKind.FOLDER))
+    assert collector.is_new_reply(UnreadEntry(tmp_path / "usb/rejection.png", UnreadKind.IMAGE))

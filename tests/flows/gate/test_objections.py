@@ -24,7 +24,7 @@ from approver_gui.flows.gate.objections import (
 )
 from approver_gui.text import Sentence
 from approver_gui.tokens.rejection import Rejection, RejectionFile
-from approver_gui.tokens.sheet import MAX_REASON_CHARACTERS
+from approver_gui.tokens.sheet import MAX_SHEET_REASON_CHARACTERS
 
 WAITING = (Kind.EXECUTOR_REJECTION, Kind.UNREAD_FILE)
 SHOWN = (
@@ -33,15 +33,16 @@ SHOWN = (
     Kind.ABSENT_DRIVE,
     Kind.APPROVED_STOP,
 )
+NAMED = (Kind.REJECTION, Kind.UNVERIFIED_REJECTION, Kind.POSSIBLE_REJECTION, Kind.SILENT_FOLDER)
 
 
 def an_objection(kind=Kind.REJECTION, text="No.", **fields) -> Objection:
     return Objection(kind, Sentence(text), **fields)
 
 
-def is_cleared(*arguments) -> bool:
+def is_cleared(*arguments, **answers) -> bool:
     try:
-        decide(*arguments)
+        decide(*arguments, **answers)
     except RefusedError:
         return False
     return True
@@ -57,13 +58,43 @@ def test_every_kind_has_a_remedy():
     assert set(REMEDY) == set(Kind)
 
 
-@pytest.mark.parametrize("reason", ["", " \n", "why"])
+@pytest.mark.parametrize("reason", ["", " \n", ".", "aaa", "why"])
 @pytest.mark.parametrize("kind", Kind)
 def test_window_and_command_get_the_same_answer(kind, reason):
-    objections = [an_objection(kind)]
+    objections = [an_objection(kind, name="ann-1")]
     expected = kind in SHOWN or (reason == "why" and kind not in WAITING)
-    assert is_cleared(objections, reason, None) is expected
+    assert is_cleared(objections, reason, None, despite=["ann-1"]) is expected
     assert is_cleared(objections, reason, objections) is expected
+
+
+@pytest.mark.parametrize("despite", [None, ["ann"], ["ann-2"], ["ben-1"]])
+@pytest.mark.parametrize("kind", [it for it in Kind if it not in WAITING])
+def test_reason_of_a_command_passes_everything_but_an_unnamed_rejection(kind, despite):
+    objections = [an_objection(kind, name="ann-1")]
+    assert is_cleared(objections, "why", None, despite=despite) is (kind not in NAMED)
+
+
+def test_name_passes_nothing_in_a_window():
+    assert not is_cleared([an_objection(name="ann-1")], "why", (), despite=["ann-1"])
+
+
+def test_refusal_prints_only_the_names_that_are_missing():
+    objections = [an_objection(id=name, name=name) for name in ("ann-1", "My file.json", "-x/")]
+    with pytest.raises(ObjectionError) as raised:
+        decide(objections, "why", None, despite=["ANN-1"])
+    assert str(raised.value.hint).endswith("add: --despite my_file.json --despite _x/")
+    assert is_cleared(objections, "why", None, despite=["ann-1", "My file.json", "_x/"])
+
+
+@pytest.mark.parametrize("kind", WAITING)
+def test_refusal_prints_no_option_if_none_would_pass_it(kind):
+    objections = [an_objection(Kind.SIGNED_PAYMENTS), an_objection(), an_objection(kind)]
+    assert "--" not in str(refusal(objections, "", None))
+
+
+@pytest.mark.parametrize(("reason", "is_explained"), [("", False), (".", True), ("why", False)])
+def test_refusal_explains_the_rule_only_for_text_that_is_not_a_reason(reason, is_explained):
+    assert ("3 characters" in str(refusal([an_objection()], reason, None))) is is_explained
 
 
 @pytest.mark.parametrize("kind", Kind)
@@ -88,15 +119,24 @@ def test_new_warning_is_named():
     )
 
 
-def test_refusal_names_up_to_ten_objections_of_the_first_kind_that_blocks():
-    objections = [an_objection(Kind.ABSENT_DRIVE), an_objection(Kind.MISSING_SHEET)]
-    objections += (an_objection(Kind.SILENT_FOLDER, f"{number}.") for number in range(11))
+def test_refusal_lists_every_objection_that_blocks_with_its_advice_and_options():
+    kinds = Kind.ABSENT_DRIVE, Kind.SIGNED_PAYMENTS, Kind.MISSING_SHEET
+    objections = [an_objection(kind, f"{kind.name}.") for kind in kinds]
+    objections += (an_objection(Kind.SILENT_FOLDER, f"{it}.", name="usb/") for it in range(11))
     error = refusal(objections, "", None)
     assert (error.kind, error.remedy) == (Kind.SILENT_FOLDER, Remedy.REASON)
-    assert str(error) == (
-        "A folder is not responding: 0. 1. 2. 3. 4. 5. 6. 7. 8. 9. Reconnect it. Otherwise,"
-        " give a reason with --override-reason."
+    assert str(error.title) == "A folder is not responding"
+    assert str(error.detail).endswith("9. 10. MISSING_SHEET. SIGNED_PAYMENTS.")
+    assert str(error.hint).startswith("Reconnect it. Add the signed sheet.")
+    assert str(error.hint).endswith(
+        "add --different. Otherwise, give a reason with --override-reason, and add: --despite"
+        " usb/"
     )
+
+
+def test_journal_records_ten_objections_of_a_kind():
+    objections = [an_objection(Kind.UNRELATED_FILE, str(it)) for it in range(11)]
+    assert decide(objections, "", None).facts() == {"findings": tuple("0123456789")}
 
 
 @pytest.mark.parametrize(
@@ -122,16 +162,15 @@ def test_waiting_comes_before_a_reason():
 
 
 def test_reason_is_recorded_on_one_line_and_only_if_it_was_needed():
-    assert decide([an_objection()], " I\n asked ", None).facts() == {
-        "override_reason": "I asked"
-    }
-    assert len(decide([an_objection()], "x" * 9999, None).reason) == MAX_REASON_CHARACTERS
+    objections = [an_objection(Kind.MISSING_SHEET)]
+    assert decide(objections, " I\n asked ", None).facts() == {"override_reason": "I asked"}
+    assert len(decide(objections, "xy" * 9999, None).reason) == MAX_SHEET_REASON_CHARACTERS
     assert decide([an_objection(Kind.ABSENT_DRIVE)], "why", None).facts() == {}
 
 
 def test_clearance_lists_the_rejections_and_what_was_not_checked():
     objections = [an_objection(kind, kind.name) for kind in Kind if kind not in WAITING]
-    clearance = decide(objections * 2, "why", None)
+    clearance = decide(objections * 2, "why", objections)
     assert clearance.overridden == ("REJECTION", "UNVERIFIED_REJECTION")
     assert clearance.facts()["findings"] == (
         *("POSSIBLE_REJECTION", "UNRELATED_FILE", "UNVERIFIED_REJECTION"),
@@ -145,7 +184,7 @@ def test_renewal_decides_for_the_present_objections():
     assert (confirmed.renew([first]).reason, confirmed.renew([]).reason) == ("why", "")
     with pytest.raises(RefusedError):
         confirmed.renew([first, second])
-    assert decide([], "why", None).renew([second]).overridden == ("2",)
+    assert decide([], "why", None, despite=["2"]).renew([second]).overridden == ("2",)
     with pytest.raises(RefusedError):
         decide([], "", None).renew([first])
 

@@ -669,6 +669,8 @@ def test_rejected_token_is_saved_without_a_roster_but_only_with_a_recorded_reaso
     )
     assert (refusal[0], path.exists()) == ("A rejection cannot be verified", False)
 
-    result.save(path, journal, decide((), " I \n asked ", None), with_unverified=False)
+    result.save(
+        path, journal, decide((), " I \n asked ", result.objections), with_unverified=False
+    )
     (entry,) = journal.find(JournalEvent.REJECTION_OVERRIDDEN)
     assert (entry.text("override_reason"), path.exists()) == ("I asked", True)

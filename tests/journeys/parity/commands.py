@@ -10,12 +10,13 @@ from approver_gui.cli.coordinator.execute_session import ExecuteContext
 from approver_gui.coins.secp256k1 import public_key_of
 from approver_gui.flows.ceremony.reviews.requests import RequestStore
 from approver_gui.flows.cluster.cluster_connection import Embedded
+from approver_gui.flows.cluster.cluster_connection import parse as parse_connection
 from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
 from approver_gui.hsm.requests import DeleteUser, Sign
 from approver_gui.keys.algorithms import KeyKind
 from approver_gui.keys.roster import dump
-from tests.cli.codes import DONE
-from tests.cli.console import CommandResult, Console, output_of
+from tests.cli.codes import DONE, REFUSED
+from tests.cli.console import CommandResult, Console, output_of, printed_despite
 from tests.cli.roster_console import RosterConsole
 from tests.coins.wallet import bitcoin_payment
 from tests.flows import cluster_harness
@@ -31,11 +32,24 @@ _WAIT = "--wait", 12  # seconds on the test's clock; enough to give up on a dama
 
 
 def _outcome(exchange: Exchange, ended: CommandResult, went_ahead: object) -> Outcome:
-    return Outcome(bool(went_ahead), output_of(ended), exchange.entries(), ended.code)
+    return Outcome(
+        bool(went_ahead), output_of(ended), exchange.entries(), ended.code, exchange.was_named
+    )
 
 
-def _override(reason: str) -> tuple[str, ...]:
-    return ("--override-reason", reason) if reason else ()
+def _answering(
+    exchange: Exchange, reason: str, run: Callable[..., CommandResult]
+) -> CommandResult:
+    """Run a command with a reason, and again with the names that its refusal prints."""
+    if not reason:
+        return run()
+    ended = run("--override-reason", reason)
+    if not (names := printed_despite(ended)):
+        return ended
+    assert ended.code == REFUSED, output_of(ended)
+    exchange.next_attempt()
+    most = exchange.situation.most_names
+    return run("--override-reason", reason, *names[: most and 2 * most])
 
 
 def _pause(exchange: Exchange, pass_time: Callable[[float], None]) -> Callable[[float], None]:
@@ -97,7 +111,8 @@ class _Coordinator:
     ) -> CommandResult:
         exchange, harness = self.exchange, self.harness
         recognition = ClusterRecognition(exchange.places, harness.clock)
-        recognition.approach(Embedded(self.payload.with_name("cluster.json")))
+        embedded = Embedded(self.payload.with_name("cluster.json"))
+        recognition.approach(parse_connection("executor:host") if self._executor else embedded)
         context = ExecuteContext(
             connect,
             recognition.journal,
@@ -115,17 +130,22 @@ class _Coordinator:
 
     def execute(self, reason: str, *operation: object, token="token.json", **more):
         exchange = self.exchange
-        watched = exchange.mail if exchange.situation.by_mail else exchange.drive
-        folders = "--out-token", exchange.drive / token, "--watch", watched
-        argv = "execute", *operation, *folders, *_WAIT, *_override(reason)
-        return self.run(execute_command.run, *argv, **more)
+
+        def run(*answer: str) -> CommandResult:
+            watched = exchange.mail if exchange.situation.by_mail else exchange.drive
+            name = f"next-{token}" if token and exchange.was_named else token
+            folders = "--out-token", exchange.drive / name, "--watch", watched
+            argv = "execute", *operation, *folders, *_WAIT, *answer
+            return self.run(execute_command.run, *argv, **more)
+
+        return _answering(exchange, reason, run)
 
     @property
     def signing(self) -> tuple[object, ...]:
         return "--sign", self.payload, "--key", "release-key"
 
-    def request(self) -> None:
-        argv = "request", "create", *self.signing, "--out", self.exchange.drive
+    def request(self, operation: tuple[object, ...]) -> None:
+        argv = "request", "create", *operation, "--out", self.exchange.drive
         ended = self.run(request_command.create, *argv)
         assert ended.code == DONE, ended.err
 
@@ -168,19 +188,25 @@ def execute_batch(exchange: Exchange, reason: str) -> Outcome:
 def execute_transaction(exchange: Exchange, reason: str) -> Outcome:
     """Sign a transaction, by default with two inputs. The situation is about the second."""
     coordinator = _Coordinator(exchange)
-    subject, cluster = exchange.situation.subject, coordinator.harness.cluster
+    operation, parts = _transaction(coordinator)
+    out = coordinator.out / "signed"
+    ended = coordinator.execute(reason, *operation, "--out", out)
+    assert coordinator.signatures() == (parts if out.exists() else 0)
+    return _outcome(exchange, ended, out.exists())
+
+
+def _transaction(coordinator: _Coordinator) -> tuple[tuple[object, ...], int]:
+    """Create a key and a transaction, and return its options and number of signatures."""
+    subject, cluster = coordinator.exchange.situation.subject, coordinator.harness.cluster
     cluster_harness._make(cluster, "coin-key", KeyKind.K256, subject.quorum)
     if subject.is_transaction:
         network, parts, data = "eip155:1", 1, sites.ethereum_transaction(subject)
     else:
         point = public_key_of(cluster_harness.public_key_of(cluster.state, "coin-key"))
         network, parts, data = "bitcoin", 2, bitcoin_payment(point, 2)
-    file, out = exchange.folder / "transaction", coordinator.out / "signed"
+    file = coordinator.exchange.folder / "transaction"
     file.write_bytes(data)
-    operation = "--sign-transaction", file, "--network", network, "--key", "coin-key"
-    ended = coordinator.execute(reason, *operation, "--out", out)
-    assert coordinator.signatures() == (parts if out.exists() else 0)
-    return _outcome(exchange, ended, out.exists())
+    return ("--sign-transaction", file, "--network", network, "--key", "coin-key"), parts
 
 
 def execute_with_executor(exchange: Exchange, reason: str) -> Outcome:
@@ -191,17 +217,29 @@ def execute_with_executor(exchange: Exchange, reason: str) -> Outcome:
     return _outcome(exchange, ended, out.exists())
 
 
-def request_status(exchange: Exchange, _reason: str) -> Outcome:
-    coordinator = _Coordinator(exchange)
-    coordinator.request()
+def request_status(exchange: Exchange, reason: str) -> Outcome:
+    subject = exchange.situation.subject
+    has_executor = subject is Subject.WITH_EXECUTOR
+    executor = ServedExecutor(exchange.folder / "executor") if has_executor else None
+    coordinator = _Coordinator(exchange, executor)
+    coordinator.request(
+        _transaction(coordinator)[0] if subject.is_transaction else coordinator.signing
+    )
     request, watched = exchange.token, exchange.drive
     if exchange.situation.by_mail:
         request, watched = exchange.copy_token(), exchange.mail
     argv = "request", "status", request, "--watch", watched, "--roster", coordinator.roster
-    run = partial(sites.run_program, exchange.folder / "home", drives=exchange.drives)
+
+    def status(terminal, command_line, clock):
+        recognition = ClusterRecognition(exchange.places, clock)
+        given = terminal, command_line, RequestStore.of(exchange.places), recognition, clock
+        return request_command.status(*given, drives=exchange.drives)
+
+    run = partial(sites.run_command, status, coordinator.harness.clock, *argv)
     for _scan in exchange.play():
-        run(*argv)
-    ended = run(*argv, "--json")
+        run()
+    ended = _answering(exchange, reason, partial(run, "--json"))
+    assert [row["ready"] for row in ended.json["requests"]] == [ended.json["ready"]]
     return _outcome(exchange, ended, ended.json["ready"])
 
 
@@ -209,8 +247,12 @@ def request_status(exchange: Exchange, _reason: str) -> Outcome:
 
 
 def _run_setup(harness: SetupHarness, exchange: Exchange, reason: str, **more) -> CommandResult:
-    more.setdefault("pause", _pause(exchange, lambda s: harness.clock.move(seconds=s)))
-    return sites.run_setup(harness, *_WAIT, *_override(reason), drives=exchange.drives, **more)
+    def run(*answer: str) -> CommandResult:
+        pause = _pause(exchange, lambda s: harness.clock.move(seconds=s))
+        options = more | {"pause": partial(more["pause"], pause) if "pause" in more else pause}
+        return sites.run_setup(harness, *_WAIT, *answer, drives=exchange.drives, **options)
+
+    return _answering(exchange, reason, run)
 
 
 def cluster_setup(exchange: Exchange, reason: str) -> Outcome:
@@ -227,9 +269,8 @@ def policy_in_cluster_setup(exchange: Exchange, reason: str) -> Outcome:
     with closing(SetupHarness(exchange.folder)) as harness:
         sites.prepare_lost_key(harness, exchange)
         exchange.begin()
-        wait_for_approvals = _pause(exchange, lambda s: harness.clock.move(seconds=s))
 
-        def pause(seconds: float) -> None:
+        def pause(wait_for_approvals: Callable[[float], None], seconds: float) -> None:
             if any(exchange.drive.glob("policy-*")):
                 wait_for_approvals(seconds)
                 return
@@ -254,29 +295,30 @@ def policy_adopt(exchange: Exchange, reason: str) -> Outcome:
     copy = exchange.copy_token()
     for _scan in exchange.play():
         run("adopt", copy)
-    ended = run("adopt", *exchange.approvals, *_override(reason))
+    ended = _answering(exchange, reason, partial(run, "adopt", *exchange.approvals))
     return _outcome(exchange, ended, exchange.has_second_policy())
 
 
 # --- merge and tally ---
 
 
-def _count(exchange: Exchange, command: str, *options: object) -> CommandResult:
+def _count(exchange: Exchange, reason: str, command: str, *options: object) -> CommandResult:
     exchange.begin()
     roster = sites.save_token_to_merge(exchange)
     run = partial(sites.run_program, exchange.folder / "home", drives=exchange.drives)
     for _scan in exchange.play():
         pass
     files = exchange.token, *exchange.approvals
-    return run(command, *files, "--roster", roster, "--need", 2, *options)
+    argv = command, *files, "--roster", roster, "--need", 2, *options
+    return _answering(exchange, reason, partial(run, *argv))
 
 
 def merge(exchange: Exchange, reason: str) -> Outcome:
     out = exchange.folder / "merged.json"
-    ended = _count(exchange, "merge", "--out", out, *_override(reason))
+    ended = _count(exchange, reason, "merge", "--out", out)
     return _outcome(exchange, ended, out.exists())
 
 
 def tally(exchange: Exchange, _reason: str) -> Outcome:
-    ended = _count(exchange, "tally", "--json")
+    ended = _count(exchange, "", "tally", "--json")
     return _outcome(exchange, ended, not ended.json["blocked_by_policy"])

@@ -4,6 +4,7 @@
 import json
 from collections.abc import Callable, Iterator
 from contextlib import suppress
+from dataclasses import replace
 from functools import cached_property
 from hashlib import sha256
 from pathlib import Path
@@ -43,6 +44,8 @@ class Exchange:
         self.approvers, self.role = ("user2", "user3"), "crypto-user"
         self.objector = self.objectors_key = "user1"
         self.approvals: list[Path] = []
+        self.was_named = False  # whether this is the second attempt
+        self._earlier_tokens: set[Path] = set()
         self.has_damaged_file = False  # A front end waits some time for the rest of it.
         self.before_each_scan: Callable[[], object] = lambda: None
 
@@ -73,9 +76,17 @@ class Exchange:
         exchange.begin()
         return exchange
 
+    def next_attempt(self) -> None:
+        """Leave everything as it is, and from now on only approve the new tokens."""
+        self.was_named = True
+        self.situation = replace(self.situation, steps=())
+        self._earlier_tokens = {*self.__dict__.pop("tokens", ())}
+        if self.situation.by_mail:  # The first drive may be silent.
+            self.drive = self.connect_other_drive()
+
     def play(self) -> Iterator[None]:
         """Take the steps and save the approvals. Yields whenever the front end should look."""
-        assert self.tokens  # They are read before a step can take their drive away.
+        assert self.tokens or self.was_named  # They are read before a step removes their drive.
         for step in self.situation.steps[:-1]:
             step(self)
             yield from [None] * _SCANS_BETWEEN_STEPS
@@ -90,7 +101,8 @@ class Exchange:
         for path in sorted((*self.drive.glob("*.json"), *self.drive.glob("*/*.json"))):
             with suppress(TokenFileError):
                 token = codec.parse(data := path.read_bytes())
-                if isinstance(token, ServiceToken | PolicyToken | ReviewRequest):
+                is_new = path not in self._earlier_tokens and ".signed" not in path.name
+                if is_new and isinstance(token, ServiceToken | PolicyToken | ReviewRequest):
                     sheet = path.with_suffix(".sheet.json")
                     tokens[path] = data, sheet.read_bytes() if sheet.exists() else b""
         return tokens
@@ -110,7 +122,8 @@ class Exchange:
             folder = self.mail if self.situation.by_mail else path.parent
             for name in names:
                 files = {"signed.json": self._signed(data, name)}
-                if sheet and self.situation.has_sheets:
+                is_lost = self.situation.is_sheet_lost and name == names[0]
+                if sheet and self.situation.has_sheets and not is_lost:
                     files["signed.sheet.json"] = approved_sheet(parse_operation(sheet), name)
                 for ending, content in files.items():
                     self.approvals.append(folder / f"{_stem(path)}.{name}.{ending}")
@@ -193,8 +206,22 @@ class Exchange:
     def record_earlier_sheets(self) -> None:
         """Record that the approvers returned signed sheets for an earlier operation."""
         Journal(self.places.journal_file, Clock()).record(
-            JournalEvent.FILES_ADDED, sheet_signers=self.approvers
+            JournalEvent.FILES_ADDED, sheet_signers=("user1", *self.approvers)
         )
+
+    def record_earlier_use(self) -> None:
+        """Record that the cluster was used before this journal began."""
+        Journal(self.places.journal_file, Clock()).record(
+            JournalEvent.FIRST_LOGIN_ANSWERED, used_before=True
+        )
+
+    def save_damaged_sheet(self) -> None:
+        sheet = approved_sheet(parse_operation(self.tokens[self.token][1]), "user1")
+        damaged = json.dumps(json.loads(sheet) | {"payload": "AAAA"})
+        self.token.with_name("last-year.user1.signed.sheet.json").write_text(damaged)
+
+    def close_own_folder(self) -> None:
+        self.close_folder(self.token.with_name(f"{_stem(self.token)}.user1"))
 
 
 def _stem(token: Path) -> str:

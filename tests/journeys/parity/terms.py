@@ -21,7 +21,10 @@ class Need(Enum):
     NO_EXECUTOR = "It signs through an executor, and another row has the same files for it."
     EXECUTOR = "It does not sign through an executor."
     TRANSACTION = "It does not sign a transaction."
-    DELETION = "It does not delete a user."
+    NO_APPROVALS = "It signs only with a key that needs approvals."
+    NAMES = "It has no options, so it cannot answer only one of the objections that it shows."
+    NO_JOURNAL = "Its journal tells whether a file is older than the token."
+    DELETION = "It does not delete a user, or has no session in which to list the keys."
     FILE = "It does not sign a file that the user has chosen."
     POLICY = "It does not adopt a policy."
     THIRD_SIGNER = "It replaces a lost key, so only two people can sign."
@@ -73,6 +76,8 @@ class Situation:
     by_mail: bool = False  # The approvals arrive in another folder than the token's.
     has_sheets: bool = True
     has_third_signer: bool = False
+    is_sheet_lost: bool = False  # The first signer's sheet does not arrive.
+    most_names: int | None = None  # how many of the printed names the second attempt gives
 
 
 @dataclass(frozen=True)
@@ -83,3 +88,4 @@ class Outcome:
     shown: str  # a command's output, or what a window showed before it went ahead
     entries: Sequence[Entry]  # of the journal
     code: int | None = None  # None for a window
+    was_named: bool = False  # whether the reason alone was refused, so that names were added

@@ -52,6 +52,7 @@ class Row:
     recorded_in: JournalEvent | None = None  # the event with the reason, if not the column's
 
 
+NAMED = (Kind.REJECTION, Kind.UNVERIFIED_REJECTION, Kind.POSSIBLE_REJECTION, Kind.SILENT_FOLDER)
 OLD_NAME = "last-year.user1.rejected.json"
 MESSAGES = {
     Kind.EXECUTOR_REJECTION: REJECTION_REASON,
@@ -96,6 +97,11 @@ def save_image(it: Exchange) -> None:
 
 def reject_as_stranger(it: Exchange) -> None:
     it.rejection_path.write_bytes(it.rejection(by_stranger=True))
+
+
+def reject_twice(it: Exchange) -> None:
+    reject(it)
+    it.token.with_name("answer.json").write_bytes(it.rejection(by_stranger=True))
 
 
 def reject_other_token(it: Exchange) -> None:
@@ -203,15 +209,36 @@ ROWS = (
         Kind.POSSIBLE_REJECTION,
         Expected.REASON,
         after(save_image),
-        (Need.NO_EXECUTOR,),
+        (Need.NO_EXECUTOR, Need.MEMORY),
     ),
     Row(
-        "new closed subfolder",
+        "image that may be last week's",
+        Kind.UNRELATED_FILE,
+        Expected.SHOW,
+        after(save_image),
+        (Need.NO_JOURNAL,),
+    ),
+    Row(
+        "closed subfolder that is named after the token",
         Kind.POSSIBLE_REJECTION,
         Expected.REASON,
-        after(lambda it: it.close_folder(it.token.parent / "user1")),
-        (Need.WATCHING, Need.NO_EXECUTOR),
+        after(Exchange.close_own_folder),
+        (Need.MEMORY, Need.NO_EXECUTOR),
         says="may contain a rejection",
+    ),
+    *(
+        Row(
+            f"colleague's new closed subfolder{suffix}",
+            Kind.UNRELATED_FILE,
+            Expected.SHOW,
+            after(lambda it: it.close_folder(it.drive / "private"), subject=subject),
+            (Need.WATCHING, need),
+            says="may contain a rejection",
+        )
+        for suffix, subject, need in (
+            ("", Subject.USUAL, Need.NO_EXECUTOR),
+            (", with an executor", Subject.WITH_EXECUTOR, Need.EXECUTOR),
+        )
     ),
     twin(
         "damaged file that is removed",
@@ -261,6 +288,26 @@ ROWS = (
         Situation(has_sheets=False),
         Need.OPTIONAL_SHEETS,
     ),
+    twin(
+        "OpenSSL users and an old damaged sheet",
+        Kind.MISSING_SHEET,
+        after(Exchange.save_damaged_sheet, has_sheets=False),
+        Need.OPTIONAL_SHEETS,
+    ),
+    twin(
+        "OpenSSL users without the earlier journal",
+        Kind.MISSING_SHEET,
+        Situation(before=Exchange.record_earlier_use, has_sheets=False),
+        Need.OPTIONAL_SHEETS,
+    ),
+    twin(
+        "spare approval without its usual sheet",
+        Kind.MISSING_SHEET,
+        Situation(
+            before=Exchange.record_earlier_sheets, has_third_signer=True, is_sheet_lost=True
+        ),
+        Need.OPTIONAL_SHEETS,
+    ),
     Row(
         "deletion with unknown keys",
         Kind.UNCHECKED_KEYS,
@@ -293,7 +340,7 @@ ROWS = (
         Kind.UNREVIEWED_STOP,
         Expected.REASON,
         Situation(subject=Subject.FREE_TRANSACTION_WITH_STOP),
-        (Need.TRANSACTION,),
+        (Need.TRANSACTION, Need.NO_APPROVALS),
         recorded_in=JournalEvent.OPERATION_FIXED,
     ),
     twin(
@@ -301,6 +348,7 @@ ROWS = (
         Kind.UNREVIEWED_STOP,
         Situation(subject=Subject.FREE_TRANSACTION),
         Need.TRANSACTION,
+        Need.NO_APPROVALS,
     ),
     Row(
         "approved stop",
@@ -377,6 +425,30 @@ ROWS = (
         (Need.FILE,),
     ),
     twin("CRL with the next number", Kind.SIGNED_CRL, after_second_crl(3), Need.FILE),
+    # Two objections, of which the reason alone answers only one.
+    Row(
+        "corrected payments that are then rejected",
+        Kind.REJECTION,
+        Expected.REASON,
+        replace(after_salaries(NEW_AMOUNT), steps=[reject]),
+        (Need.FILE, Need.NO_EXECUTOR),
+        says="repeats payments",
+    ),
+    Row(
+        "missing usual sheets and a damaged rejection",
+        Kind.POSSIBLE_REJECTION,
+        Expected.REASON,
+        after(damage_rejection, before=Exchange.record_earlier_sheets, has_sheets=False),
+        (Need.OPTIONAL_SHEETS, Need.NO_EXECUTOR),
+        says="(?s)(?=.*not the sheet)(?=.*may be a rejection)",
+    ),
+    Row(
+        "two rejections of which one is named",
+        Kind.REJECTION,
+        Expected.WAIT,
+        after(reject_twice, most_names=1),
+        (Need.NAMES, Need.NO_EXECUTOR),
+    ),
 )
 
 
@@ -390,17 +462,18 @@ class Column:
     name: str
     driver: Callable
     has: set[Need]
-    event: JournalEvent | None  # It records the reason. None if the front end takes none.
+    event: JournalEvent | None  # It records the reason. None if the front end changes nothing.
     is_window: bool = False
     sample: tuple[str, ...] = ()  # If given, only the rows with these names run.
 
     def applies_to(self, row: Row) -> bool:
-        return self.has >= {*row.needs} and row.name in (self.sample or (row.name,))
+        has = self.has if self.is_window else self.has | {Need.NAMES}
+        return has >= {*row.needs} and row.name in (self.sample or (row.name,))
 
 
 MERGING = {Need.MAIL, Need.NO_EXECUTOR}
 COORDINATING = MERGING | {Need.DRIVES, Need.MEMORY}
-EXECUTING = COORDINATING | {Need.WATCHING, Need.OPTIONAL_SHEETS}
+EXECUTING = COORDINATING | {Need.WATCHING, Need.OPTIONAL_SHEETS, Need.NO_APPROVALS}
 ADOPTING = COORDINATING | {Need.POLICY, Need.THIRD_SIGNER}
 CHANGING_PEOPLE = COORDINATING | {Need.POLICY, Need.WATCHING}
 BEGUN, CHANGED = JournalEvent.EXECUTION_BEGUN, JournalEvent.RULES_CHANGED
@@ -454,10 +527,15 @@ COLUMNS = (
         CHANGING_PEOPLE - {Need.MAIL},
         CHANGED,
     ),
-    Column("merge", commands.merge, MERGING, OVERRIDDEN),
-    Column("tally", commands.tally, MERGING, None),
-    Column("Combine", windows.combine, MERGING, OVERRIDDEN, is_window=True),
-    Column("request status", commands.request_status, COORDINATING, None),
+    Column("merge", commands.merge, MERGING | {Need.NO_JOURNAL}, OVERRIDDEN),
+    Column("tally", commands.tally, MERGING | {Need.NO_JOURNAL}, None),
+    Column("Combine", windows.combine, MERGING | {Need.NO_JOURNAL}, OVERRIDDEN, is_window=True),
+    Column(
+        "request status",
+        commands.request_status,
+        COORDINATING | {Need.FILE, Need.EXECUTOR, Need.TRANSACTION},
+        None,
+    ),
 )
 
 CELLS = [(row, column) for row in ROWS for column in COLUMNS if column.applies_to(row)]
@@ -491,7 +569,7 @@ def test_front_end_applies_the_rows_remedy(qtbot, new_exchange, row, column):
             if not outcome.went_ahead:  # Otherwise, no field has asked for a reason.
                 check(row, column, attempt(REASON), REASON)
     else:
-        for reason in ("", REASON) if column.event else ("",):
+        for reason in ("",) if column.name == "tally" else ("", REASON):
             check(row, column, column.driver(new_exchange(row.situation), reason), reason)
 
 
@@ -501,7 +579,11 @@ def check(row: Row, column: Column, outcome: Outcome, reason: str) -> None:
     context = f"With the reason {reason!r}: {outcome.shown}"
     assert outcome.went_ahead == goes_ahead, context
     if not column.is_window:
-        refused = CLUSTER if row.kind is Kind.EXECUTOR_REJECTION else REFUSED
+        is_vetoed = row.kind is Kind.EXECUTOR_REJECTION and column.event
+        refused = CLUSTER if is_vetoed else REFUSED
+        assert outcome.was_named == (
+            row.kind in NAMED and bool(reason) and row.expected is not Expected.NOTHING
+        ), context
         assert outcome.code == (DONE if goes_ahead else refused), context
 
     if row.expected is Expected.NOTHING:
@@ -512,7 +594,7 @@ def check(row: Row, column: Column, outcome: Outcome, reason: str) -> None:
         assert re.search(row.says or MESSAGES[row.kind], outcome.shown), context
 
     events = {entry.event for entry in outcome.entries if REASON in entry.facts.values()}
-    if is_overridden:
+    if is_overridden and column.event:
         assert (row.recorded_in or column.event) in events
     else:
         assert events == set()

@@ -22,6 +22,7 @@ from approver_gui.ui.approver.approve_page import ApprovePage
 from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.approver.inbox.dialogs import ReplyCodeDialog
 from approver_gui.ui.controls.dialogs import TaskDialog
+from tests.cli.console import printed_despite
 from tests.flows.operation_computers import PreloadedKeyStore, key_file, write_files
 from tests.keys.stand_ins import FAST_ARGON2, PASSPHRASE
 from tests.team.computers.backups import Verdicts
@@ -258,6 +259,8 @@ class ApproverComputer:
     def _run(self, *argv: object, typed_name: str = "") -> None:
         signer = "--key", self._name, "--as", typed_name or self._name, "--role", "crypto-user"
         ended = self.home.run(*argv, *signer)
+        if names := printed_despite(ended):
+            ended = self.home.run(*argv, *signer, *names)
         assert ended.code == ExitCode.DONE, ended.err
 
     def run_inspect(self, path: Path) -> ShownChecks:

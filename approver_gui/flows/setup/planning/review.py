@@ -22,7 +22,7 @@ from approver_gui.flows.cluster import cluster_connection
 from approver_gui.flows.people.policy import has_rules
 from approver_gui.flows.setup.config import (
     FIRST_ADMIN,
-    MAX_REASON_CHARACTERS,
+    MAX_PLAN_REASON_CHARACTERS,
     MOST_SHARES,
     MOST_USERS,
     UserConfig,
@@ -271,12 +271,12 @@ def _admin_problems(draft: PlanDraft) -> _Remarks:
         yield say("Too few admins"), text.format(add=_ADD_ADMINS.format(count=1))
     elif not needed:
         reason = draft.reason
-        if not is_reason(reason) or len(reason) > MAX_REASON_CHARACTERS:
+        if not is_reason(reason) or len(reason) > MAX_PLAN_REASON_CHARACTERS:
             text = say(
                 "Explain in {least} to {most} characters why one admin may change users"
                 " without approvals."
             )
-            text = text.format(least=MIN_REASON_CHARACTERS, most=MAX_REASON_CHARACTERS)
+            text = text.format(least=MIN_REASON_CHARACTERS, most=MAX_PLAN_REASON_CHARACTERS)
             yield say("No reason for omitting the admin quorum"), text
     elif not LEAST_M <= needed <= MOST_M:
         yield _quorum_range_problem()

@@ -34,7 +34,7 @@ from approver_gui.flows.setup.cluster_actions import (
     awaits_activation,
     timeout_error,
 )
-from approver_gui.flows.setup.config import MAX_REASON_CHARACTERS
+from approver_gui.flows.setup.config import MAX_PLAN_REASON_CHARACTERS
 from approver_gui.flows.setup.config_actions import security_group_note
 from approver_gui.flows.setup.facts import (
     CertificateFile,
@@ -744,7 +744,7 @@ class ClusterStage:
     def skip_backup(self, reason: str = "") -> None:
         """Continue without a backup. The journal and the report record the decision."""
         with self._state.answering(BackupStop) as stop:
-            reason = reason.strip()[:MAX_REASON_CHARACTERS]
+            reason = reason.strip()[:MAX_PLAN_REASON_CHARACTERS]
             self._flow.record(
                 JournalEvent.AUTHORITY_BACKUP_SKIPPED, authority=stop.name, reason=reason
             )

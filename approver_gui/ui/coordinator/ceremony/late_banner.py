@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QLineEdit, QWidget
 from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony.late_rejections import (
     LATE_ADVICE,
-    MAX_REASON_CHARACTERS,
+    MAX_CLOSING_REASON_CHARACTERS,
     LateRejection,
     RecentFolders,
     close_late_rejections,
@@ -26,6 +26,7 @@ from approver_gui.flows.folder_timeout import (
     watching,
 )
 from approver_gui.ui.controls.dialogs import TaskDialog
+from approver_gui.ui.controls.fields import reason_problem
 from approver_gui.ui.controls.layouts import vbox
 from approver_gui.ui.controls.panels import MessageBar, MessagePanel
 from approver_gui.ui.controls.theme import tr, translate
@@ -43,12 +44,15 @@ class CloseWarningDialog(TaskDialog):
         super().__init__(tr("Close this warning?"), tr("Close warning"), parent)
         self.note(translate(late.message()))
         self.note(tr("Reports will still show the rejection, together with your reason."))
-        self.reason = QLineEdit(maxLength=MAX_REASON_CHARACTERS)
+        self.reason = QLineEdit(maxLength=MAX_CLOSING_REASON_CHARACTERS)
         self.unsaved_fields = (self.reason,)
         self.field(tr("Reason"), self.reason)
 
     def is_complete(self) -> bool:
         return self.is_filled_in()
+
+    def missing_input(self) -> str:
+        return reason_problem(self.reason.text())
 
     def entered_values(self) -> str:
         return self.reason.text()

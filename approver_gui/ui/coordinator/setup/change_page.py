@@ -17,10 +17,12 @@ from approver_gui.flows.setup.plan import SetupPlan
 from approver_gui.flows.setup.planning.draft import plans_folder
 from approver_gui.flows.setup.running import stops
 from approver_gui.flows.setup.running.stops import ChangeRow, PartState, Progress
+from approver_gui.signing.approval import is_reason
 from approver_gui.text import Sentence
-from approver_gui.tokens.sheet import MAX_REASON_CHARACTERS
+from approver_gui.tokens.sheet import MAX_SHEET_REASON_CHARACTERS
 from approver_gui.ui.controls.blocks import SIDE_WIDTH, StatusLine, Surface
 from approver_gui.ui.controls.dialogs import ask_to_discard
+from approver_gui.ui.controls.fields import reason_problem
 from approver_gui.ui.controls.layouts import clear, vbox
 from approver_gui.ui.controls.page_stack import scaled
 from approver_gui.ui.controls.panels import MessagePanel
@@ -148,7 +150,7 @@ class _ChangeReviewView(StopView[stops.ReviewStop]):
     def __init__(self, controller: ChangeController, stop: stops.ReviewStop) -> None:
         super().__init__(controller, stop, tr("Read the warnings before you continue"))
         self._confirm = controller.people_runner.confirm
-        self.reason = QLineEdit(maxLength=MAX_REASON_CHARACTERS)
+        self.reason = QLineEdit(maxLength=MAX_SHEET_REASON_CHARACTERS)
         self.reason.textChanged.connect(self.changed)
         self.fill(MessagePanel("doubt", message=first_lines(stop.warnings, len(stop.warnings))))
         if stop.needs_reason:
@@ -159,8 +161,9 @@ class _ChangeReviewView(StopView[stops.ReviewStop]):
         return tr("Continue anyway")
 
     def missing_input(self) -> str:
-        is_missing = self.stop.needs_reason and not self.reason.text().strip()
-        return tr("Enter a reason.") if is_missing else ""
+        if self.stop.needs_reason and not is_reason(self.reason.text()):
+            return reason_problem(self.reason.text()) or tr("Enter a reason.")
+        return ""
 
     def run_action(self) -> None:
         confirm = partial(self._confirm, self.reason.text())

@@ -13,7 +13,7 @@ from approver_gui.cluster.port import CertificateRole, ClusterDescription
 from approver_gui.errors import ApproverError
 from approver_gui.flows.setup import cost
 from approver_gui.flows.setup.cluster_actions import TearDownPlan
-from approver_gui.flows.setup.config import MAX_REASON_CHARACTERS
+from approver_gui.flows.setup.config import MAX_PLAN_REASON_CHARACTERS
 from approver_gui.flows.setup.flow import FILE_NAMES, ROOT_FILE_NAMES, RootOwner, SetupFlow
 from approver_gui.settings import LONGEST_REMINDER_H, Settings
 from approver_gui.ui.controls.dialogs import TaskDialog
@@ -89,7 +89,9 @@ class SkipBackupDialog(TaskDialog):
         )
         self.note(text)
         self.reason = self.field(
-            tr("Reason (optional)"), QLineEdit(maxLength=MAX_REASON_CHARACTERS), optional=True
+            tr("Reason (optional)"),
+            QLineEdit(maxLength=MAX_PLAN_REASON_CHARACTERS),
+            optional=True,
         )
 
     def entered_values(self) -> str:

@@ -226,24 +226,22 @@ def test_file_that_was_recorded_for_another_operation_does_not_block_the_next(se
     assert sent.possible(begin(sent, folder)) == []
 
 
-def test_closed_subfolder_counts_only_if_it_appears_or_changes(sent, close_folder):
+def test_closed_subfolder_counts_only_in_the_operation_folder_or_with_its_name(
+    sent, close_folder
+):
     folder = sent.new_folder("watch")
-    close_folder(folder / "old")
-    os.utime(folder / "old", (4e9, 4e9))  # The drive's clock does not matter.
     collector = begin(sent, folder)
-    close_folder(folder / "lost+found")
+    close_folder(folder / "team" / "private")
     assert sent.possible(collector) == []
-    close_folder(folder / "team" / "new")
-    os.utime(folder / "team" / "new", (0, 0))
-    assert sent.possible(collector) == ["new"]
-    put(folder / "old" / DAMAGED)
-    assert sorted(sent.possible(collector)) == ["new", "old"]
+    close_folder(sent.own / "cy")
+    close_folder(folder / (name := f"{sent.ceremony.operation_id}.dee"))
+    assert {*sent.possible(collector)} == {"cy", name}
 
 
 def test_new_closed_subfolder_is_recorded_once_and_outlasts_the_run(sent, close_folder):
     folder = sent.new_folder("watch")
     collector = begin(sent, folder)
-    close_folder(folder / "cy")
+    close_folder(sent.own / "cy")
     for _ in range(2):
         assert sent.possible(collector) == ["cy"]
         new_rejections(collector, sent.flow.rejections, [sent.ceremony.sheet.sheet])

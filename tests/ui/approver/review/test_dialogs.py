@@ -13,7 +13,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QDialog, QLineEdit, QPlainTextEdit, QPushButton, QScrollArea
 
 from approver_gui.errors import WrongPassphraseError
-from approver_gui.flows.approving.flow import MAX_REASON_CHARACTERS
+from approver_gui.flows.approving.flow import MAX_DECISION_REASON_CHARACTERS
 from approver_gui.flows.approving.signer import expected_key
 from approver_gui.keys.passphrase import REASON, misplaced_secret_error
 from approver_gui.settings import Settings
@@ -270,7 +270,7 @@ def test_dialog_lists_the_worst_finding_first_and_counts_those_that_do_not_fit(o
 def test_input_is_kept_for_retry_after_failure(open_dialog):
     dialog = open_dialog(a_login_token())
     dialog.reason.setText("x" * 5000)
-    assert len(dialog.reason.text()) == MAX_REASON_CHARACTERS
+    assert len(dialog.reason.text()) == MAX_DECISION_REASON_CHARACTERS
     dialog.reason.setText("It is me")
     dialog.keep.click()
     dialog.path.setText("/media/stick/other.json")

@@ -9,7 +9,8 @@ from PySide6.QtWidgets import QLineEdit, QWidget
 from approver_gui.flows.ceremony.operations.consequences import Consequence
 from approver_gui.flows.gate.objections import Objection, ObjectionError, decide
 from approver_gui.text import Sentence
-from approver_gui.tokens.sheet import MAX_REASON_CHARACTERS
+from approver_gui.tokens.sheet import MAX_SHEET_REASON_CHARACTERS
+from approver_gui.ui.controls.fields import reason_problem
 from approver_gui.ui.controls.layouts import clear, vbox, widget_of
 from approver_gui.ui.controls.theme import tr, window_text
 from approver_gui.ui.controls.widgets import captioned
@@ -28,7 +29,7 @@ class ConsentFields(QWidget):
         self._objections: Sequence[Objection] = ()
         self._fields = vbox(spacing=6)
         text = tr("Reason for continuing without this check")
-        self.reason = QLineEdit(maxLength=MAX_REASON_CHARACTERS)
+        self.reason = QLineEdit(maxLength=MAX_SHEET_REASON_CHARACTERS)
         self.reason.textChanged.connect(self.changed)
         self._reason_row = widget_of(captioned(text, self.reason))
         vbox(self, self._fields, self._reason_row, spacing=6)
@@ -75,5 +76,6 @@ class ConsentFields(QWidget):
         try:
             decide(self._objections, self.reason.text(), self._objections)
         except ObjectionError:
-            return tr("Have the keys listed first, or enter a reason in the summary.")
+            missing = tr("Have the keys listed first, or enter a reason in the summary.")
+            return reason_problem(self.reason.text()) or missing
         return ""

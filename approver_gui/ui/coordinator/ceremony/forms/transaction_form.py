@@ -34,9 +34,9 @@ from approver_gui.payloads.formats import Purpose
 from approver_gui.signing.checks import Finding, Verdict
 from approver_gui.signing.messages import Secret
 from approver_gui.text import grouped, say
-from approver_gui.tokens.sheet import MAX_REASON_CHARACTERS
+from approver_gui.tokens.sheet import MAX_SHEET_REASON_CHARACTERS
 from approver_gui.ui.controls.dialogs import TaskDialog, ask_file
-from approver_gui.ui.controls.fields import ComboBox
+from approver_gui.ui.controls.fields import ComboBox, reason_problem
 from approver_gui.ui.controls.layouts import FlowLayout, hbox
 from approver_gui.ui.controls.panels import MessageBar, MessagePanel
 from approver_gui.ui.controls.theme import tr, translate
@@ -343,11 +343,14 @@ class ConfirmStopDialog(TaskDialog):
             self.put_above(panel.link_checks([finding.check_id]))
         if len(stops) > MAX_STOPS:
             self.note(tr("And {count} more.").format(count=len(stops) - MAX_STOPS))
-        self.reason = QLineEdit(maxLength=MAX_REASON_CHARACTERS)
+        self.reason = QLineEdit(maxLength=MAX_SHEET_REASON_CHARACTERS)
         self.field(tr("Reason for signing anyway"), self.reason).setFocus()
 
     def is_complete(self) -> bool:
         return self.is_filled_in()
+
+    def missing_input(self) -> str:
+        return reason_problem(self.reason.text())
 
     def submit(self) -> None:
         reason = " ".join(self.reason.text().split())
