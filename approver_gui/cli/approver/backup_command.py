@@ -94,17 +94,18 @@ def _verify(
     """Describe a backup. Returns False if a key's file next to it is damaged or missing."""
     backup = opened.backup
     folder = options.file.absolute().parent
-    if options.json:
-        terminal.show_json(_fields(backup))
-    else:
-        terminal.show(f"The records of {utc(backup.made_at)} are complete and readable.")
-        _show_omissions(terminal, backup)
     readable = with_keys.find_backups(folder).keys
     gaps = coverage.gaps(folder, opened.key)
     damaged = {*folder.glob("[!.]*.key-backup.json")} - {file.path for file in readable}
     lost = {name for name, gap in gaps.items() if gap.is_lost}
     unknown = keys_saved_with(opened) - coverage.keys.keys()
     lost |= unknown - {file.name for file in readable}
+    if options.json:
+        unusable = sorted({*lost, *(path.name for path in damaged)})
+        terminal.show_json(_fields(backup) | {"unusable_keys": unusable})
+    else:
+        terminal.show(f"The records of {utc(backup.made_at)} are complete and readable.")
+        _show_omissions(terminal, backup)
     for path in sorted(damaged):
         terminal.warn(f"The key file {safe_text(path.name)} is damaged or unreadable.")
     for name in sorted(lost):

@@ -54,7 +54,7 @@ class KeyGap:
     sentences: tuple[Sentence, ...]
     needs_backup: bool = True  # False if the key only has its own recovery code
     is_elsewhere: bool = False  # whether a current backup was saved outside the folder
-    is_lost: bool = False  # whether the last backup was saved in it, and is damaged or gone
+    is_lost: bool = False  # whether a backup that was saved in it is damaged or gone
 
 
 class KeyCoverage:
@@ -160,21 +160,21 @@ class KeyCoverage:
         return bool(current) and folders != {os.path.normpath(folder.absolute())}
 
     def _is_lost(self, name: str, folder: Path, content: BackupFolder) -> bool:
-        """Return whether a key's last backup was saved in a folder that no longer has it.
+        """Return whether a folder lacks the last backup of a key that was saved in it.
 
-        A drive's path can change, so the records that were saved with the key identify it too.
+        A drive's path can change, so the records that were saved with the key identify it.
         """
-        saved = [it for it in self._recorded.get(name, []) if it.entry.text("file")]
-        if not saved:
-            return False
-        last = saved[-1]
         records = {path.name for path in content.records}
-        was_here = Path(last.entry.text("file")).parent == folder
-        if last.code_id:
-            was_here = _name(last.records_file) in records
+
+        def was_here(backup: RecordedBackup) -> bool:
+            if backup.code_id:
+                return _name(backup.records_file) in records
+            return Path(backup.entry.text("file")).parent == folder
+
+        saved = [it for it in self._recorded.get(name, []) if was_here(it)]
         files = (it for it in content.keys if it.fingerprint == self.keys[name])
-        return was_here and not any(
-            last.entry.text("sha256") in ("", it.sha256) for it in files
+        return bool(saved) and not any(
+            saved[-1].entry.text("sha256") in ("", it.sha256) for it in files
         )
 
     def _has_own_code(self, name: str) -> bool:

@@ -23,9 +23,9 @@ def scope_digest(sheet: OperationRequest) -> str:
     return content_digest(sheet)
 
 
-def rejection_name(username: str, digest: str) -> str:
-    """Return the name of an approver's rejections of whatever a hex digest identifies."""
-    return typable_name(f"{username}-{digest[:_DIGITS]}")
+def rejection_name(source: str, digest: str) -> str:
+    """Return the name for an approver or an unreadable file, and the digest of an operation."""
+    return typable_name(f"{source}-{digest[:_DIGITS]}")
 
 
 def typable_name(untrusted: str) -> str:

@@ -8,6 +8,7 @@ import re
 import shutil
 import subprocess
 import sys
+from functools import partial
 from pathlib import Path
 
 import pytest
@@ -274,6 +275,9 @@ def test_verify_fails_if_a_key_file_is_damaged_or_missing(
 ):
     created = with_key(create, "--json").json
     path = Path(created["key_file"])
+    (second := path.parent.with_name("second drive")).mkdir()
+    later = partial(keyed_console.run, "backup", "create", "--out", second)
+    assert with_key(later, code=created["recovery_code"]).code == DONE
     text = path.read_text()
     secret = max((it for it in json.loads(text).values() if isinstance(it, str)), key=len)
     changed = text.replace(secret, secret[:100] + "AB"[secret[100] == "A"] + secret[101:])

@@ -46,15 +46,10 @@ def test_only_a_new_rejection_image_is_named_outside_an_operation_folder(termina
             (terminal.drive / name).write_bytes(b"blurred")
 
     (terminal.drive / "rejection-old.png").write_bytes(b"old")
-    ended = terminal.sign(
-        "--override-reason",
-        "Asked",
-        "--despite",
-        "rejection.png",
-        meanwhile=[put, both_approve(terminal)],
-    )
-    assert re.findall("for a rejection: (.*)", ended.err) == ["rejection.png"]
-    assert ended.code == DONE
+    with pytest.raises(RefusedError, match="png may be") as raised:
+        terminal.sign("--wait", "9", meanwhile=[put, both_approve(terminal)])
+    _option, name = printed_despite(raised.value)
+    assert re.fullmatch("rejection.png-[0-9a-f]{6}", name)
 
 
 def test_new_rejection_image_in_the_watched_folder_blocks_until_it_is_removed(terminal):

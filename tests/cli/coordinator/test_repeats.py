@@ -12,7 +12,7 @@ from approver_gui.flows.gate.objections import ObjectionError
 from approver_gui.hsm.requests import GenerateToken, Sign
 from approver_gui.tokens.codec import parse
 from tests.cli.codes import DONE, REFUSED
-from tests.cli.console import Console, printed_despite
+from tests.cli.console import Console, output_of, printed_despite
 from tests.cli.execute_harness import (
     BatchTerminal,
     ExecuteHarness,
@@ -77,6 +77,11 @@ def test_reason_for_a_correction_does_not_pass_its_rejection(terminal):
 
     refused = run(*reason, meanwhile=[reject, both_approve(terminal)])
     assert (refused.code, terminal.desk.asked_for(Sign)) == (REFUSED, 1)
+    terminal.next_token()
+    with pytest.raises(ObjectionError):  # before the token, and with the name for later
+        run()
+    short = run("--override-reason", "OK", "--different", "--wait", "3")
+    assert "at least 3 characters" in output_of(short)
     terminal.next_token()
     answer = *reason, *printed_despite(refused)
     assert run(*answer, meanwhile=[both_approve(terminal)]).code == DONE
