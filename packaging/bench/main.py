@@ -44,6 +44,7 @@ from bench.inbox import measure_inbox, measure_token
 from bench.journal import journals, write_journal
 from bench.merging import merging, stall
 from bench.payments import measure_first_files, measure_payments
+from bench.reviewed_batch import measure_reviewed_batch
 from bench.year import measure_year
 from cryptography.hazmat.primitives.asymmetric import padding
 from cryptography.hazmat.primitives.asymmetric.utils import Prehashed
@@ -83,6 +84,7 @@ def main() -> int:
         "correction": measure_correction,
         "checksum": measure_checksum,
         "batch": measure_batch_page,
+        "reviewed": measure_reviewed_batch,
         "year": measure_year,
         "history": measure_five_years,
         "journal": journals,

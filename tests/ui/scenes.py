@@ -395,11 +395,9 @@ def _sitting(stage: Stage) -> Iterator[Scene]:
         stage.write_file(a_service_token(requester=f"user{n}"), x) for n, x in enumerate(names)
     ]
     paths.insert(0, stage.write_file(b"no token", "holiday picture.json"))
-    stage.open_files(*paths)
+    stage.open_files(paths[0])
     yield "sitting: one cannot be read", stage.window
-    listed = [item.path for item in stage.page.token_queue.items]
-    stage.page.queue.chosen.emit(listed.index(paths[1]))
-    stage.settle()
+    stage.open_files(*paths[1:])
     yield "sitting: review", stage.window
     stage.click(stage.page.review.card.checks)
     stage.window.activateWindow()  # Only an active window shows the focus.

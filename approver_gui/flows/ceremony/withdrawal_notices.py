@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import ClassVar
 
 from approver_gui.errors import FileAccessError
-from approver_gui.flows.ceremony.model import VoidReason
+from approver_gui.flows.ceremony.model import Ceremony, VoidReason
 from approver_gui.flows.ceremony.record import CoordinatorIndex, index_of
 from approver_gui.flows.ceremony.sheets import place_for
 from approver_gui.flows.exchange.listing import list_folder
@@ -52,6 +52,7 @@ class _WithdrawalLog:
     EVENTS: ClassVar[Collection[str]] = (
         *(JournalEvent.REVIEW_WITHDRAWN, JournalEvent.TOKEN_VOID),
         *(JournalEvent.WITHDRAWAL_SAVED, JournalEvent.CODE_SHOWN),
+        JournalEvent.CEREMONY_PUT_AWAY,
     )
 
     def __init__(self) -> None:
@@ -67,8 +68,20 @@ class _WithdrawalLog:
             self.shown.update(digests)
         elif entry.event == JournalEvent.WITHDRAWAL_SAVED:
             self.saved.update((digest, entry.text("destination")) for digest in digests)
+        elif entry.event == JournalEvent.CEREMONY_PUT_AWAY:  # It names only a corrected token.
+            self.withdrawn |= dict.fromkeys(digests, entry.at)
         elif entry.text("reason") == VoidReason.GIVEN_UP.value:
             self.withdrawn[entry.text("token")] = entry.at
+
+
+def with_withdrawal(ceremony: Ceremony, journal: Journal) -> Ceremony:
+    """Mark a ceremony if a notice names its token. Returns the same object otherwise."""
+    withdrawn = journal.summary(_WithdrawalLog).withdrawn
+    request = ceremony.review.request.digest.hex() if ceremony.review else None
+    is_named = ceremony.token.digest.hex() in withdrawn or request in withdrawn
+    if is_named and not ceremony.is_withdrawn:
+        return replace(ceremony, is_withdrawn=True)
+    return ceremony
 
 
 def record_code_shown(digests: Iterable[bytes], journal: Journal) -> None:

@@ -103,6 +103,25 @@ def test_wrong_passphrase_signs_nothing(keyed_console, tokens, out):
     assert not everything_below(out)
 
 
+def test_first_batch_of_a_key_is_signed_completely_and_a_later_file_has_new_payees(
+    keyed_console, send, out
+):
+    first = [send([row], name=row.payee) for row in SALARIES[:3]]
+    assert sign(keyed_console, first, out).code == DONE
+    assert saved_approvals(keyed_console, out) == digests_of(first)
+    later = keyed_console.run("inspect", send([SALARIES[3]], name="later"))
+    assert "new payee" in later.out
+
+
+def test_first_batch_is_not_signed_completely_if_a_payee_has_two_accounts(
+    keyed_console, send, out
+):
+    other = SALARIES[0]._replace(account=9944, amount=77, reference="Expenses")
+    result = sign(keyed_console, [send([SALARIES[0]]), send([other], name="other")], out)
+    assert (result.code, saved_approvals(keyed_console, out).total()) == (REFUSED, 1)
+    assert "account" in output_of(result)
+
+
 def test_notices_receipts_and_rosters_are_skipped_unless_there_is_nothing_else(
     keyed_console, tokens, out, tmp_path
 ):

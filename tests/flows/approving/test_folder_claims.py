@@ -13,6 +13,7 @@ from approver_gui.errors import RefusedError, TokenFileError
 from approver_gui.flows.approving.batch_checks import plan_batch
 from approver_gui.flows.approving.folder_claims import scan_again
 from approver_gui.flows.approving.inbox.request_list import list_chosen
+from approver_gui.flows.approving.inbox.rows import most_urgent
 from approver_gui.flows.approving.record import records_of
 from approver_gui.flows.approving.replies import signed_rejection
 from approver_gui.flows.exchange.withdrawals import dump_notice
@@ -146,8 +147,8 @@ def test_inbox_offers_the_copy_that_has_the_notice(approver, tmp_path):
 def test_opening_a_folder_skips_a_withdrawn_token_and_offers_its_request(approver):
     request = approver.open_request()
     withdraw(approver.open_token())
-    rows = list_chosen([approver.operation], approver.journal, approver.clock())
-    assert [row.path for row in rows if row.is_open] == [request.path]
+    rows = list_chosen([approver.operation], approver.journal)
+    assert most_urgent(rows, approver.journal, approver.clock()).path == request.path
 
 
 # --- Other approvers' rejections ---

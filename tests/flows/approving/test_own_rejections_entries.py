@@ -9,14 +9,14 @@ from pathlib import Path
 import pytest
 
 from approver_gui.errors import KeyStoreError
-from approver_gui.flows.approving.own_rejections import (
+from approver_gui.flows.approving.profiles.earlier_payloads import EarlierPayloads
+from approver_gui.flows.approving.record import OpenedTokens, OperationRecords, records_of
+from approver_gui.flows.approving.recorded_claims import (
     ReadOnlyJournal,
     recognise_rejections,
     rejections_near,
     unrecorded_rejections,
 )
-from approver_gui.flows.approving.profiles.earlier_payloads import EarlierPayloads
-from approver_gui.flows.approving.record import OpenedTokens, OperationRecords, records_of
 from approver_gui.flows.approving.related_files import RelatedFiles
 from approver_gui.flows.approving.replies import signed_rejection
 from approver_gui.journal import Entry, Journal, JournalEvent

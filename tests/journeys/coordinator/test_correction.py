@@ -152,6 +152,21 @@ def test_correction_is_copied_to_a_drive_that_returns_later(user, button):
     assert {path.read_bytes() for path in drive.glob("*/pay.csv")} == {OLD, NEW}
 
 
+def test_correction_is_copied_to_its_drive_after_a_restart(user):
+    user.send("Send for review", "pay.csv")
+    user.reject("pay.csv")
+    drive = user.stage.drive
+    absent = drive.rename(drive.with_name("absent"))
+    user.click(CORRECT)
+    user.click_and_choose("Choose files", user.write(NEW, "pay.csv"))
+    user.click("Send for review")
+    user.read("withdrawal notice could not be saved")
+    user.stage.restart().open_window().log_in()
+    absent.rename(drive)
+    Coordinator(user.stage).wait(lambda: len([*drive.glob("*/pay.csv")]) == 2, "the copy")
+    assert {path.read_bytes() for path in drive.glob("*/pay.csv")} == {OLD, NEW}
+
+
 def test_correction_is_not_copied_to_another_drive_at_the_same_path(user):
     user.send("Send for review", "pay.csv")
     user.reject("pay.csv")

@@ -53,7 +53,7 @@ def test_matching_receipt_is_recorded_and_clears_pending_approval(approver, sour
         path = approver.write_file(data, "r.json")
         approver.open_files(path if source == "file" else path.parent)
     assert "The approved key signed what you approved" in visible_text(approver.page.receipt)
-    assert (approver.event_names()[-1], approver.page.token_queue.waiting) == (
+    assert (approver.event_names()[-1], approver.outcomes().count("waiting")) == (
         "receipt_matched",
         0,
     )

@@ -99,7 +99,7 @@ def test_token_is_opened_instead_of_its_unreviewed_request_if_both_files_are_giv
     token = send_token(approver, "march")
     approver.open_files(*sorted(approver.drive.iterdir()))
     assert (approver.page.state.path, approver.page.review.isVisible()) == (token, True)
-    assert approver.outcomes() == ["waiting", "replaced by its token"]
+    assert approver.outcomes() == ["waiting"]
 
 
 def test_connected_drive_is_listed_without_writing_to_the_journal(approver):
@@ -128,7 +128,7 @@ def test_batch_needs_the_passphrase_once_to_accept_and_once_to_confirm(approver)
     assert "request_accepted" not in approver.event_names()
     dialog.passphrase.setText(PASSPHRASE)
     approver.click(dialog.primary)
-    assert approver.outcomes() == ["accepted", "rejected", "accepted"]
+    assert approver.outcomes() == ["accepted", "accepted", "rejected"]
     assert page.done.headline.text() == "2 operations accepted"
     codes = [content_of(reply.code) for reply in page.done.replies]
     assert [bool(code.answer) for code in codes] == [True, True, False]
@@ -161,7 +161,7 @@ def test_batch_that_cannot_be_saved_is_kept_and_saved_in_another_folder(approver
 def test_requests_that_expire_before_signing_are_named_and_not_signed(approver):
     approver.click(_accept_two_and_let_the_first_expire(approver).primary)
     assert "Not signed: a.request.json" in visible_text(approver.page.message_bar)
-    assert approver.outcomes() == ["waiting", "accepted"]
+    assert approver.outcomes() == ["accepted", "waiting"]
     assert approver.dialogs(SignBatchDialog) == []
 
 

@@ -2,6 +2,7 @@
 """Tests for showing the cluster's identity and for the unsaved signature notice."""
 
 from dataclasses import replace
+from functools import partial
 
 import pytest
 
@@ -13,7 +14,7 @@ from approver_gui.ui.controls.cluster_badge import ClusterBadgeLabel
 from approver_gui.ui.coordinator.cluster.cluster_name import ClusterNameDialog, shade
 from approver_gui.ui.coordinator.window import EndSessionDialog
 from tests.flows.ceremony.executing import execute_ceremony
-from tests.flows.cluster_harness import alter_response
+from tests.flows.cluster_harness import alter_response, ecdsa
 
 pytestmark = pytest.mark.long
 
@@ -101,6 +102,21 @@ def test_window_offers_to_save_the_signature_of_a_closed_ceremony_until_it_is_sa
     stage.press(stage.controller.unsaved.save)
     assert path.exists()
     assert not stage.controller.unsaved.isVisible()
+
+
+def test_one_action_saves_all_unsaved_signatures_after_a_restart(stage, tmp_path):
+    stage.open_window().log_in()
+    for data in (b"First", b"Second", b"Third"):  # They have the same name.
+        operation = replace(stage.a_signing(), payload=ecdsa(data, "notes.txt"))
+        ceremony = stage.add_approvals(stage.request(operation), "user2", "user3")
+        stage.do(partial(execute_ceremony, ceremony_id=ceremony.id))
+    notice = stage.restart().open_window().controller.unsaved
+    stage.bot.waitUntil(notice.isVisible)
+    (folder := tmp_path / "results").mkdir()
+    stage.choose(folder)
+    stage.press(notice.save)
+    assert (len([*folder.glob("*.sig.b64")]), len([*folder.glob("*.receipt.json")])) == (3, 3)
+    assert not notice.isVisible()
 
 
 def test_known_clusters_can_be_chosen_by_name(stage):

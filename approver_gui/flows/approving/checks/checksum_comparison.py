@@ -11,11 +11,13 @@ import re
 from collections.abc import Callable, Collection, Generator, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
+from functools import cache, partial
 from pathlib import Path
 
 from approver_gui.errors import RefusedError
 from approver_gui.flows.approving.checks.checksums import (
     ChecksumOrigin,
+    ReadReference,
     compared_hash,
     compared_lines_message,
     deciding_comparison,
@@ -141,7 +143,7 @@ def compare_and_report(
         raise _no_payload_error()
     origin = origin or ChecksumOrigin()
     if isinstance(source, Path):
-        reading = _read(source, attached, origin.places)
+        reading = _read(source, attached, origin)
         reference = yield from time_limited_steps(source.parent, reading)
     else:
         data = source.encode(errors="replace")
@@ -424,12 +426,17 @@ def _no_payload_error() -> RefusedError:
 
 
 def _read(
-    path: Path, attached: AttachedSheet, places: Sequence[Path]
+    path: Path, attached: AttachedSheet, origin: ChecksumOrigin
 ) -> Generator[HashingProgress, None, _Reference]:
     function = compared_hash(attached.file.sheet)
     algorithm = "sha256" if function is Hash.SHAKE256 else function.value
-    file = yield from hash_file(path, algorithm, head_bytes=MAX_LIST_BYTES + 1)
-    checksums = _parse(file.head, path.name)
+    if (read := origin.lists.get((path, algorithm))) is None:
+        file = yield from hash_file(path, algorithm, head_bytes=MAX_LIST_BYTES + 1)
+        read = ReadReference(
+            file, _parse(file.head, path.name), cache(partial(_folder_state, path))
+        )
+        origin.lists[path, algorithm] = read
+    file, checksums, places = read.file, read.checksums, origin.places
     if _is_from_sender(path, attached):
         return _Reference(checksums, file.head, file, is_from_sender=True)
     roots = _bringing_places(attached, places) + _places_of_original(path, attached, places)
@@ -439,7 +446,7 @@ def _read(
         *(it.resolve() for it in Path(os.path.normpath(path.absolute())).parents),
     ]
     is_on_drive = any(folder.is_relative_to(root) for folder in folders for root in roots)
-    state = _folder_state(path) if is_on_drive else ""
+    state = read.folder_state() if is_on_drive else ""
     return _Reference(checksums, file.head, file, is_on_drive=is_on_drive, folder_state=state)
 
 

@@ -8,17 +8,18 @@
 
 __lazy_modules__ = ["approver_gui.parsing.checksum_lists"]
 
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass, field, replace
 from enum import Enum, auto
 from pathlib import Path
 
 from approver_gui.flows.approving.checks.content_checks import COMPARISON_ADVICE
 from approver_gui.flows.approving.checks.reviews import scope_of
+from approver_gui.flows.approving.folder_search import HashedFile
 from approver_gui.flows.approving.record import CHECKSUM_EVENTS, OperationRecords
 from approver_gui.flows.approving.related_files import AttachedSheet
 from approver_gui.journal import Entry, JournalEvent
-from approver_gui.parsing.checksum_lists import parse_checksums
+from approver_gui.parsing.checksum_lists import ListedChecksum, parse_checksums
 from approver_gui.signing.checks import Finding, Verdict, note
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.content import RejectionScope, content_digest
@@ -59,6 +60,15 @@ class ChecksumState:
 
 
 @dataclass(frozen=True, slots=True)
+class ReadReference:
+    """A checksum list or the approver's own copy, as it was read."""
+
+    file: HashedFile
+    checksums: tuple[ListedChecksum, ...]
+    folder_state: Callable[[], str]  # It lists the folder on its first call.
+
+
+@dataclass(frozen=True, slots=True)
 class ChecksumOrigin:
     """How to treat a matching file on the drive or shared folder that brought the operation."""
 
@@ -67,6 +77,8 @@ class ChecksumOrigin:
     is_confirmed: bool = False  # whether the approver says that it is from the author
     # A batch's other files to compare. If None, they are searched for in the folder.
     others: tuple[AttachedSheet, ...] | None = None
+    # by path and hash function; a batch's files share one origin, so its list is read once
+    lists: dict[tuple[Path, str], ReadReference] = field(default_factory=dict, compare=False)
 
     @property
     def is_for_batch(self) -> bool:

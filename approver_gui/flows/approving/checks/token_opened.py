@@ -206,3 +206,8 @@ class TokenOpened:
     @property
     def verdict(self) -> Verdict:
         return worst_verdict(self.findings)
+
+    def has_warning(self, check_id: str) -> bool:
+        return any(
+            it.check_id == check_id and it.verdict is Verdict.DOUBT for it in self.findings
+        )

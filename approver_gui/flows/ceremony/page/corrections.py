@@ -170,7 +170,8 @@ def withdraw(
     reviews.withdraw(reviews.store.of_operation(operation_id))
     if is_corrected and all(isinstance(it.stage, TokenUnusable) for it in tokens()):
         for token in tokens():
-            flow.forget(token.id)
+            flow.forget(token.id, is_corrected=True)
+    flow.refresh_rejections()  # It also marks the tokens that the request's notice names.
 
 
 def without_corrected(state: CeremonyPageState, operation_id: str) -> CeremonyPageState:

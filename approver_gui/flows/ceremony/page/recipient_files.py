@@ -34,6 +34,7 @@ from approver_gui.flows.ceremony.operations.signatures import (
     SignatureStore,
     StoredSignature,
     content,
+    free_path,
     payload_name,
     propose_name,
     save,
@@ -203,6 +204,32 @@ def save_stored(
     if receipt:
         save_receipt_next_to(receipt, path, journal, stored.ceremony)
     return save_verification([files], {}, path.parent, journal)
+
+
+def save_all_stored(
+    signatures: Iterable[StoredSignature], folder: Path, store: SignatureStore, journal: Journal
+) -> list[Sentence]:
+    """Save signatures in a folder like :func:`save_stored`, and return the warnings.
+
+    If one does not verify, raises FileAccessError after it has saved the others.
+    """
+    encodings = {stored: stored.forms() for stored in signatures}
+    warnings: list[Sentence] = []
+    for stored, forms in encodings.items():
+        if forms:
+            path = free_path(folder, stored.file, OutputForm.BASE64)
+            warnings += save_stored(stored, forms, path, store, journal).warnings
+    if None in encodings.values():
+        raise unverified_error()
+    return [*dict.fromkeys(warnings)]
+
+
+def unverified_error() -> FileAccessError:
+    return FileAccessError(
+        say("The signature does not verify"),
+        say("It does not verify with the public key that was stored with it."),
+        say("Do not use the signature. The file is kept as evidence."),
+    )
 
 
 def _stored_payload(stored: StoredSignature, receipt: bytes | None) -> Payload:

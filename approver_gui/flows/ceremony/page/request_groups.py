@@ -30,6 +30,7 @@ class RequestGroup:
     lost_token_at: datetime | None = None  # issue time of a token from an earlier session
     # one for each other operation that has executed the same content since
     repeat_warnings: tuple[Sentence, ...] = field(default=(), kw_only=True)
+    corrects: str = ""  # the ID of the operation to whose destinations it is due
 
     @property
     def id(self) -> str:
@@ -120,7 +121,7 @@ def read_group(
     state: LoggedIn,
     journal: Journal,
 ) -> RequestGroup:
-    shown = tuple(reviews.with_active_rejections(s, state.roster) for s in requests)
+    shown = reviews.with_active_rejections(requests, state.roster)
     listed = {ceremony.id for ceremony in state.ceremonies}
     times = []
     for digest in (stored.request.digest.hex() for stored in requests):
@@ -129,7 +130,10 @@ def read_group(
             times.append(tokens[-1].issued.at)
     statuses = tuple(review_status(stored, state.roster) for stored in shown)
     warnings = _repeat_warnings(requests, journal)
-    return RequestGroup(shown, statuses, max(times, default=None), repeat_warnings=warnings)
+    created = reviews.creation_of(requests[0])
+    corrects = "".join(created.texts("corrects")) if created else ""
+    lost_at = max(times, default=None)
+    return RequestGroup(shown, statuses, lost_at, corrects, repeat_warnings=warnings)
 
 
 def _repeat_warnings(

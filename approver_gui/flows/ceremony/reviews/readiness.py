@@ -67,7 +67,7 @@ class RequestCheck:
     def judge(self, stored: StoredRequest, unreadable: Iterable[Objection]) -> Readiness:
         """Judge a request by what :meth:`read` has recorded and returned."""
         sheet = stored.sheet
-        stored = self.reviews.with_active_rejections(stored, self.roster)
+        (stored,) = self.reviews.with_active_rejections([stored], self.roster)
         unverified = unverified_in(self.reviews.rejections, [rejection_scope(sheet)])
         objections = (
             *unreadable,

@@ -51,7 +51,7 @@ class ImportProgress:
 class FileImporter(QObject):
     """An importer that adds files to ceremonies in chunks, in the background."""
 
-    told = Signal(str, object)  # ceremony ID and its NewEvents
+    imported = Signal(object)  # the NewEvents by ceremony ID
     replied = Signal(object)  # the AddedReply of each reply to an open request
     noted = Signal(object)  # the NoteUpdate of each chunk
     progressed = Signal(object)  # ImportProgress, or None when the import has finished
@@ -113,8 +113,7 @@ class FileImporter(QObject):
 
         def report(news: Mapping[str, NewEvents]) -> None:
             self._report_replies(updates, replies)
-            for ceremony_id, events in news.items():
-                self.told.emit(ceremony_id, events)
+            self.imported.emit(news)
             # after the window has painted the new events
             QTimer.singleShot(PAINT_MS, self, self._next)
 

@@ -316,8 +316,8 @@ class CeremonyPage(FileDropPage):
     def _on_changed(self, before: CeremonyPageState) -> None:
         state = self.page_state
         is_running = state.chosen in before.stepping & state.stepping
-        if is_running and state.chosen == before.chosen and not state.has_files:
-            self._redraw.turn(on=True)  # Redrawing takes longer than one step of a transaction.
+        if is_running and state.chosen == before.chosen:
+            self._redraw.turn(on=True)  # Redrawing takes longer than one step of a batch.
         else:
             self._render()
 
@@ -326,6 +326,7 @@ class CeremonyPage(FileDropPage):
         self.outcome.headline.begin()
 
     def _on_batch_ended(self, batch_id: str) -> None:
+        self.requests.follow(self._context.state)
         view = self._views.currentWidget()
         if batch_id == self.page_state.chosen and isinstance(view, ScrolledView):
             self.status_changed.emit(view.headline.text())

@@ -12,7 +12,7 @@ from pathlib import Path
 
 import pytest
 
-from approver_gui.flows.approving.inbox.request_list import ListedRequest, NextStep
+from approver_gui.flows.approving.inbox.request_list import ListedRequest
 from approver_gui.flows.approving.inbox.rows import (
     Inbox,
     InboxNote,
@@ -22,7 +22,6 @@ from approver_gui.flows.approving.inbox.rows import (
     id_for,
 )
 from approver_gui.flows.approving.inbox.scan import InboxFiles, ReceiptOnDrive
-from approver_gui.flows.approving.inbox.token_queue import FileOutcome
 from approver_gui.flows.approving.record import AcceptedRequest, InboxReminder, OperationRecords
 from approver_gui.journal import Entry, JournalEvent
 from approver_gui.signing.checks import Verdict
@@ -259,10 +258,6 @@ def test_empty_inbox_is_the_default():
 DAY = 24 * 60
 
 
-def expired(digest=T1, until=-10, **changes):
-    return token(digest, until, outcome=FileOutcome.EXPIRED, **changes)
-
-
 @pytest.mark.parametrize(
     ("untils", "newest"),
     [([-60], T1), ([-49], T1), ([-2 * DAY], T1), ([-9, 0, -20], T2)],
@@ -270,7 +265,7 @@ def expired(digest=T1, until=-10, **changes):
 )
 def test_acceptance_offers_its_newest_token_although_it_has_expired(untils, newest):
     tokens = [token(*pair) for pair in zip((T1, T2, T3), untils, strict=False)]
-    file = expired(newest, max(untils), step=NextStep.CONFIRM)
+    file = token(newest, max(untils))
     assert inbox(accepted(-50), request(), *tokens).rows == (
         row("CONFIRM", "TOKEN_EXPIRED", max(untils), file, acceptance=WAITING.acceptance),
     )
@@ -328,7 +323,7 @@ def test_expired_token_is_offered_if_the_last_event_is_an_acceptance_or_an_appro
 @pytest.mark.parametrize("until", [0, 1 - DAY])
 def test_token_without_a_review_is_offered_for_a_day_but_does_not_need_the_approver(until):
     result = inbox(token(until=until))
-    assert result.rows == (row("REVIEW", "TOKEN_EXPIRED", until, expired(until=until)),)
+    assert result.rows == (row("REVIEW", "TOKEN_EXPIRED", until, token(until=until)),)
     assert (result.rows[0].needs_approver, result.valid_until) == (False, at(until + DAY))
 
 
@@ -360,12 +355,8 @@ def test_operation_with_only_expired_files_shows_the_latest():
     assert inbox(*files).rows == (row("DONE", "EXPIRED", -10 - DAY, files[2]),)
 
 
-def test_outcome_of_an_opened_file_is_ignored():
-    assert inbox(queued=[token(outcome=FileOutcome.APPROVED)]).rows == inbox(token()).rows
-
-
 def test_token_for_an_accepted_request_takes_the_place_of_the_acceptance():
-    file = token(step=NextStep.CONFIRM)
+    file = token()
     expected = row("CONFIRM", "ACCEPTED", -50, file, deadline=at(5))
     assert inbox(accepted(-50), request(), token()).rows == (expected,)
 
@@ -441,11 +432,9 @@ def test_request_is_offered_unless_a_later_token_has_answered_it(events, is_offe
 
 
 def test_opened_file_that_is_neither_a_token_nor_a_request_is_listed_until_it_is_read():
-    new, bad, read = (
-        ListedRequest(Path(outcome.name), f"name of {outcome.name}", outcome)
-        for outcome in (FileOutcome.WAITING, FileOutcome.UNREADABLE, FileOutcome.RECEIPT)
-    )
-    rows = inbox(queued=[new, bad, read]).rows
+    new = ListedRequest(Path("WAITING"), "name of a new file")
+    bad = ListedRequest(Path("UNREADABLE"), "name of a bad file", is_unreadable=True)
+    rows = inbox(queued=[new, bad]).rows
     assert [(it.at, it.total) for it in rows] == [(None, "")] * 2
     assert rows == tuple(
         InboxRow((str(file.path),), "", file.name, "", InboxState.REVIEW, note, file=file)

@@ -10,9 +10,9 @@ import pytest
 
 from approver_gui.flows.approving.batches import save_all
 from approver_gui.flows.approving.code_exchange import answer_to, stored_answer
+from approver_gui.flows.approving.inbox.chosen_files import with_batch_folders
 from approver_gui.flows.approving.inbox.rows import close_row
 from approver_gui.flows.approving.inbox.scan import InboxScanner
-from approver_gui.flows.approving.inbox.token_queue import with_batch_folders
 from approver_gui.flows.receipts.receipt_file import dump
 from approver_gui.journal import JournalEvent
 from approver_gui.tokens.operation_file import new

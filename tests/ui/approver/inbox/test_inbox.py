@@ -8,6 +8,7 @@ import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QFileDialog, QMessageBox, QPushButton
 
+from approver_gui.flows.approving.checks.token_opened import TokenOpened
 from approver_gui.flows.approving.code_exchange import content_of
 from approver_gui.flows.approving.inbox.rows import build_inbox, close_without_receipt
 from approver_gui.flows.approving.record import OperationRecords, records_of
@@ -318,14 +319,14 @@ def test_fresh_token_is_offered_and_can_be_approved_if_the_clock_is_fast(inbox, 
     assert inbox_states(inbox) == ["Waiting for receipt" if is_accepted else "Signed"]
 
 
-def test_registration_is_listed_but_never_queued_with_other_files(inbox):
+def test_registration_is_listed_but_never_opened_with_other_files(inbox):
     registration = inbox.write_file(a_registration_token(), "registration.json")
     inbox.write_file(a_login_token(), "login.json")
     send_request(inbox, "a")
     assert inbox_states(inbox) == ["To review", "To review"]
     for index in range(2):
         inbox.click(inbox.page.blank.requests.rows[index].open)
-        assert len(inbox.page.token_queue.items) == 1
+        assert (isinstance(inbox.page.state, TokenOpened), inbox.page.batch) == (True, None)
         inbox.page.clear_queue()
         inbox.settle()
     assert registration in [row.file.path for row in inbox.page.finder.inbox.rows]

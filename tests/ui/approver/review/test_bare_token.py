@@ -327,4 +327,4 @@ def test_result_page_has_one_done_button_whether_or_not_files_are_waiting(approv
     (done,) = (it for it in buttons if it.isVisible() and it.text() == "Done")
     approver.click(done)
     assert approver.page.blank.isVisible()
-    assert approver.page.token_queue.waiting == count - 1
+    assert approver.outcomes().count("waiting") == count - 1

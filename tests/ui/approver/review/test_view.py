@@ -422,10 +422,10 @@ def test_operation_is_shown_and_one_approval_signs_token_and_sheet(approver):
         assert claim in visible_text(view.operation.told)
         assert claim not in visible_text(view.operation.sheet)
     assert "0x220d" in visible_text(view.operation.sheet)
-    assert approver.page.token_queue.waiting == 1
+    assert approver.outcomes() == ["waiting"]
     saved = approver.approve()
     assert len(parse_operation(saved.sheet_path.read_bytes()).signatures) == 1
-    assert approver.page.token_queue.waiting == 0
+    assert approver.outcomes() == ["approved"]
     assert "saved in the folder" in approver.page.done.what.text()
 
 

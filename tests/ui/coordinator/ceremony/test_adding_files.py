@@ -148,7 +148,7 @@ class ImportRecorder:
         self.progress, self.errors, self.news = [], [], []
         self.adder.progressed.connect(self.progress.append)
         self.adder.failed.connect(self.errors.append)
-        self.adder.told.connect(lambda _ceremony_id, news: self.news.append(news))
+        self.adder.imported.connect(lambda news: self.news.extend(news.values()))
 
     def add(self, count: int) -> None:
         self.adder.add(self.ceremony.id, [(f"{n:04}.json", b"{}") for n in range(count)])

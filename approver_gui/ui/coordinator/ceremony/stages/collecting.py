@@ -230,7 +230,7 @@ class ReplyIntake(PagePart):
         self._watch = watch
         self._has_unread_images = False  # named only in the status line, after the last drop
         self.importer = FileImporter(model.context, self)
-        self.importer.told.connect(self._on_imported)
+        self.importer.imported.connect(self._on_imported)
         self.importer.noted.connect(self._on_noted)
         self.importer.noted.connect(self._report_late_approval)
         self.importer.replied.connect(requests.take)
@@ -346,13 +346,18 @@ class ReplyIntake(PagePart):
         if messages:
             self._requests.reload()
 
-    def _on_imported(self, target_id: str, events: NewEvents) -> None:
+    def _on_imported(self, news: Mapping[str, NewEvents]) -> None:
         """Log the result of an import, which may have recorded an earlier token's rejection."""
-        self._model.add_events(target_id, events)
+        state = self._state
+        for target_id, events in news.items():
+            state = state.with_news(target_id, events)
+        self._model.set(state)
         group = self._requests.of_ended_tokens()
-        if group and group.id == target_id and events.entries:  # Its log is on another screen.
-            self._model.status_changed.emit(translate(events.entries[-1].message))
-        if self._requests.groups and any(e.verdict is Verdict.DOUBT for e in events.entries):
+        own = news[group.id].entries if group and group.id in news else ()
+        if own:  # Its log is on another screen.
+            self._model.status_changed.emit(translate(own[-1].message))
+        entries = (entry for events in news.values() for entry in events.entries)
+        if self._requests.groups and any(it.verdict is Verdict.DOUBT for it in entries):
             self._requests.reload()
 
     def _report_late_approval(self, update: NoteUpdate) -> None:

@@ -57,7 +57,12 @@ class OpenRequests(PagePart):
         self._damaged: set[str] = set()
 
     def follow(self, state: CoordinatorState) -> None:
-        """Reload the requests if the user, the roster or a relevant ceremony changed."""
+        """Reload the requests if the user, the roster or a relevant ceremony changed.
+
+        While a batch is requested or signed, this waits for its end.
+        """
+        if self._state.stepping and isinstance(state, LoggedIn):
+            return
         session = None
         if isinstance(state, LoggedIn):
             stages = [

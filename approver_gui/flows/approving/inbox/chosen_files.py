@@ -1,15 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
-"""A queue of the token files that are to be reviewed.
+"""Find the token files in the folders that the user chose.
 
-From a folder, only approval requests are queued, each once, regardless of who has already
+From a folder, only approval requests are listed, each once, regardless of who has already
 signed them. Registration and login tokens are skipped so that they are not signed by accident
 among other tokens.
 """
 
 import os
-from collections.abc import Collection, Iterable, Sequence
-from dataclasses import dataclass, replace
-from enum import Enum
+from collections.abc import Sequence
 from itertools import chain
 from pathlib import Path
 
@@ -23,88 +21,8 @@ from approver_gui.tokens.policy_token import PolicyToken
 from approver_gui.tokens.request_file import ReviewRequest
 
 MAX_FILES = 200
+MAX_NAMES = 2_000  # only this many files of a folder are examined; real batches are smaller
 MAX_OPERATION_FOLDERS = 2_000  # the most that the inbox lists for one drive or folder
-
-
-class FileOutcome(Enum):
-    """The status of a queued file. Each value is its display text."""
-
-    WAITING = say("waiting")
-    APPROVED = say("approved")
-    REJECTED = say("rejected")
-    RECEIPT = say("receipt")
-    UNREADABLE = say("unreadable")
-    LEFT_OUT = say("left out")
-    ACCEPTED = say("accepted")
-    EXPIRED = say("expired")
-    REPLACED = say("replaced by its token")
-    WITHDRAWN = say("acceptance withdrawn")
-    CANCELLED = say("withdrawn by the coordinator")
-
-
-@dataclass(frozen=True, slots=True)
-class QueuedFile:
-    """A file in the queue, with its status."""
-
-    path: Path
-    outcome: FileOutcome = FileOutcome.WAITING
-
-
-@dataclass(frozen=True, slots=True)
-class TokenQueue:
-    """The files to review, in the order added, and the position of the current one."""
-
-    items: tuple[QueuedFile, ...] = ()  # no duplicates, at most 200
-    current: int | None = None  # index of the file under review
-
-    def add(self, paths: Iterable[Path]) -> TokenQueue:
-        """Return the queue with files appended. A file already queued is reset to waiting."""
-        items = list(self.items)
-        for path in paths:
-            at = next((n for n, item in enumerate(items) if item.path == path), len(items))
-            items[at : at + 1] = [QueuedFile(path)]
-        if len(items) > MAX_FILES:
-            raise too_many_files(len(items))
-        return replace(self, items=tuple(items))
-
-    def together(self, token: Path, belonging: Collection[Path]) -> TokenQueue:
-        """Return the queue with the current file replaced by its token file.
-
-        The current file may have been a sheet or payload. Waiting files in ``belonging`` are
-        removed, because the decision on the token also covers them.
-        """
-        if self.current is None:
-            return self
-        decided = [QueuedFile(path) for path in (token, *belonging)]  # removed from the queue
-
-        def others(items: Iterable[QueuedFile]) -> list[QueuedFile]:
-            return [item for item in items if item not in decided]
-
-        before = others(self.items[: self.current])
-        current = self.items[self.current]
-        after = others(self.items[self.current + 1 :])
-        return TokenQueue((*before, replace(current, path=token), *after), len(before))
-
-    def select(self, index: int | None) -> TokenQueue:
-        return replace(self, current=index)
-
-    def decide(self, outcome: FileOutcome, path: Path) -> TokenQueue:
-        """Return the queue with the outcome set for a file."""
-        items = [
-            replace(item, outcome=outcome) if item.path == path else item for item in self.items
-        ]
-        return replace(self, items=tuple(items))
-
-    @property
-    def next_waiting(self) -> int | None:
-        """The index of the next waiting file, starting at the current one, or None."""
-        start = self.current or 0
-        order = [*range(start, len(self.items)), *range(start)]
-        return next((n for n in order if self.items[n].outcome is FileOutcome.WAITING), None)
-
-    @property
-    def waiting(self) -> int:
-        return sum(item.outcome is FileOutcome.WAITING for item in self.items)
 
 
 def too_many_files(count: int) -> RefusedError:
@@ -114,9 +32,6 @@ def too_many_files(count: int) -> RefusedError:
         message.format(count=count, most=MAX_FILES),
         say("Nothing was opened. Open fewer files at once."),
     )
-
-
-MAX_NAMES = 2_000  # only this many files of a folder are examined; real batches are smaller
 
 
 def with_folders(

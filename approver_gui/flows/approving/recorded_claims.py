@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Recognise an approver's own signed rejections on a drive, if the journal lacks them.
+"""Record the rejections and withdrawals on a drive when they are first seen.
 
-A rejection is the approver's own if its signature verifies with a key on this computer. It is
-recorded when it is first seen, and from then on counts like one that was made here.
+A rejection is the approver's own if its signature verifies with a key on this computer, and
+then counts like one that was made here. Any other is unverified, and only adds caution.
 
 The signature covers only the digest of a request or token. The rest of its scope is taken from
 the request or sheet with that digest. A false sheet can therefore add a warning, but nothing
@@ -17,13 +17,13 @@ __lazy_modules__ = [
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import AbstractContextManager, nullcontext
-from functools import cached_property, partial
+from functools import cache, cached_property, partial
 from hashlib import sha256
 from pathlib import Path
 from typing import TYPE_CHECKING, cast
 
 from approver_gui.errors import KeyStoreError
-from approver_gui.flows.approving.checks.reviews import rejected_facts, retract
+from approver_gui.flows.approving.checks.reviews import rejected_facts, retract, scope_of
 from approver_gui.flows.approving.folder_search import rejected_operation
 from approver_gui.flows.approving.profiles.earlier_payloads import EarlierPayloads
 from approver_gui.flows.approving.record import OperationRecords, records_of
@@ -64,35 +64,60 @@ def rejections_near(related: RelatedFiles) -> Iterator[_Found]:
 def unrecorded_rejections(
     found: Iterable[_Found], records: OperationRecords, keys: _Keys
 ) -> list[_Found]:
-    """Return the own rejections that the records lack, or lack the scope of, oldest first."""
-    new = [item for item in found if not _is_recorded(item[1], records, needs_scope=True)]
+    """Return the rejections that the records lack, or lack the scope of, oldest first."""
+    keys = cache(keys)
     try:
-        own = [key.public for key in keys()] if new else []
+        new = [it for it in found if not _is_recorded(it[1], records, keys, needs_scope=True)]
+        if new:
+            keys()
     except KeyStoreError, OSError:  # Nothing can be signed then, and V6 still shows them.
         return []
-    signed = (
-        it for it in new if any(k.verify_sheet(it[1].encoding, it[1].signature) for k in own)
-    )
-    return sorted(signed, key=lambda item: item[1].rejection.at)
+    return sorted(new, key=lambda item: item[1].rejection.at)
 
 
-def _is_recorded(file: RejectionFile, records: OperationRecords, *, needs_scope: bool) -> bool:
-    return any(
-        entry.at >= file.rejection.at
-        and not (needs_scope and "rejected_at" in entry.facts and not entry.text("content"))
-        for entry in records.about_token(
-            file.rejection.token.hex(), JournalEvent.TOKEN_REJECTED
-        )
-    )
+def _is_own(file: RejectionFile, keys: _Keys) -> bool:
+    return any(key.public.verify_sheet(file.encoding, file.signature) for key in keys())
+
+
+def _is_recorded(
+    file: RejectionFile, records: OperationRecords, keys: _Keys, *, needs_scope: bool
+) -> bool:
+    claim = file.rejection
+
+    def is_enough(entry: Entry) -> bool:
+        return not (needs_scope and "rejected_at" in entry.facts and not entry.text("content"))
+
+    own = records.about_token(claim.token.hex(), JournalEvent.TOKEN_REJECTED)
+    if any(entry.at >= claim.at and is_enough(entry) for entry in own):
+        return True
+    seen = records.claims.rejections.get(claim)
+    return seen is not None and is_enough(seen) and not _is_own(file, keys)
+
+
+def record_withdrawals(digests: Iterable[str], journal: Journal) -> None:
+    """Record that notices name these requests or tokens. Raises JournalError."""
+    for digest in sorted(set(digests) - records_of(journal).claims.withdrawn):
+        _record_claim(journal, JournalEvent.WITHDRAWAL_SEEN, {"digests": (digest,)})
+
+
+def _record_claim(journal: Journal, event: JournalEvent, facts: dict[str, Fact]) -> None:
+    """Record an unverified claim or, if it is over a limit, keep it in memory."""
+    claims = records_of(journal).claims
+    entry = Entry(0, journal.clock(), event, facts, "", "")
+    if claims.has_room_for(entry):
+        journal.record(event, **facts)
+    else:
+        claims.add(entry, is_recorded=False)
 
 
 def recognise_rejections(
     found: Iterable[_Found], journal: Journal, keys: _Keys, opened: Path | None = None
 ) -> None:
-    """Record the approver's own rejections among ``found``. Raises JournalError.
+    """Record the rejections among ``found`` that are new. Raises JournalError.
 
     The rejected request or sheet is looked for next to the rejection, then next to ``opened``.
     """
+    keys = cache(keys)
     for path, file in unrecorded_rejections(found, records_of(journal), keys):
         rejection = file.rejection
         facts: dict[str, Fact] = {"digests": (rejection.token.hex(),)}
@@ -115,9 +140,14 @@ def recognise_rejections(
         if label := labelled_id(path):
             facts["operation_id"] = label
         with journal.deciding():
-            if _is_recorded(file, records_of(journal), needs_scope=bool(operation)):
+            if _is_recorded(file, records_of(journal), keys, needs_scope=bool(operation)):
                 continue
             facts |= {"reason": rejection.reason, "rejected_at": utc(rejection.at)}
+            if not _is_own(file, keys):
+                facts |= scope_of(operation[0]).facts() if operation else {}
+                facts |= {"username": rejection.username, "token": rejection.token.hex()}
+                _record_claim(journal, JournalEvent.REJECTION_SEEN, facts | {"file": str(path)})
+                continue
             entry = journal.record(JournalEvent.REJECTION_RECOGNISED, file=str(path), **facts)
             if (content := entry.text("content")) and not isinstance(journal, ReadOnlyJournal):
                 retract(
@@ -142,5 +172,5 @@ class ReadOnlyJournal(Journal):
 
     def record(self, event: JournalEvent | TaskEvent, **facts: Fact) -> Entry:
         number = 1 + max((entry.number for entry in self._records.history()[-1:]), default=0)
-        self._records.add(entry := Entry(number, self._clock(), event, facts, "", ""))
+        self._records.add(entry := Entry(number, self.clock(), event, facts, "", ""))
         return entry
