@@ -15,6 +15,7 @@ from approver_gui.cli.rows import show_rows
 from approver_gui.cli.terminal import Terminal
 from approver_gui.errors import FileAccessError, JournalError, UsageError
 from approver_gui.filesystem import make_public_folder
+from approver_gui.flows.ceremony.colleagues.places import read_receipts
 from approver_gui.flows.ceremony.late_rejections import (
     close_late_rejections,
     late_in_record,
@@ -88,10 +89,12 @@ def report(
     command_line: CommandLine,
     places: AppFolders,
     clock: Callable[[], datetime],
+    drives: audit_export.Drives,
 ) -> ExitCode:
     options = command_line.options(_ReportOptions)
     if options.ceremony is None or options.since or options.to or options.verify:
-        return _period(terminal, options, places, clock)
+        return _period(terminal, options, places, clock, drives)
+    read_receipts(places, clock, drives)  # Its warnings are about other operations.
     return _report_on(terminal, options.ceremony, options, places, clock)
 
 
@@ -352,6 +355,7 @@ def _period(
     options: _ReportOptions,
     places: AppFolders,
     clock: Callable[[], datetime],
+    drives: audit_export.Drives,
 ) -> ExitCode:
     """Run ``report --from`` or ``report --verify``."""
     is_for_ceremony = options.ceremony is not None or options.close_warning is not None
@@ -365,9 +369,9 @@ def _period(
         )
     days = ExportPeriod(options.since, options.to)
     if options.out is None:
-        listed = audit_export.list_period(places, days, clock)
+        listed = audit_export.list_period(places, days, clock, drives)
         return _show_period(terminal, days, listed, as_json=options.json)
-    result = audit_export.export_period(places, days, options.out, clock)
+    result = audit_export.export_period(places, days, options.out, clock, drives=drives)
     notes = [*map(str, result.notes)]
     folder = str(options.out)
     if options.json:

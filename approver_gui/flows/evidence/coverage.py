@@ -33,7 +33,8 @@ class ExportCoverage:
     def message(self) -> Sentence:
         message = say(
             "This export covers only one computer ({computer}, journal {journal}), from {since}"
-            " to {until}. Operations on other computers are not included."
+            " to {until}. Of the operations on other computers, it has only the signatures"
+            " whose receipts this one has read."
         )
         if self.span is None:
             message = say(

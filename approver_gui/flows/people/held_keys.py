@@ -19,6 +19,7 @@ from copy import deepcopy
 from dataclasses import dataclass, field, replace
 
 from approver_gui.errors import RefusedError
+from approver_gui.flows.cluster.coordinators import COORDINATORS
 from approver_gui.flows.cluster.history import find_entries, user_changes, user_in
 from approver_gui.flows.cluster.restores import find_restores
 from approver_gui.journal import Entry, Journal, JournalEvent, Task, TaskOutcome, task_event
@@ -175,8 +176,9 @@ def held_key_warnings(old: Roster, new: Roster, journal: Journal) -> Iterator[Se
 
 def may_share_key(roster: Roster, holder: RosterUser, user: RosterUser) -> bool:
     """Return whether two users have different roles, and are not named as different persons."""
-    first = roster.known_names(holder)
-    second = roster.known_names(replace(user, key=None))
+    team = {COORDINATORS.casefold()}  # It is not the name of one person.
+    first = roster.known_names(holder) - team
+    second = roster.known_names(replace(user, key=None)) - team
     are_two = first and second and first.isdisjoint(second)
     return {holder.role, user.role} == {"admin", "crypto-user"} and not are_two
 

@@ -21,6 +21,7 @@ from approver_gui.flows.ceremony.operations.consequences import (
     consequences,
     warnings_of,
 )
+from approver_gui.flows.cluster.coordinators import with_coordinators
 from approver_gui.flows.cluster.known_keys import KnownKeys
 from approver_gui.flows.cluster.roster_file import RosterFile
 from approver_gui.flows.gate.objections import Clearance, decide
@@ -160,11 +161,25 @@ class RosterChanges:
     def remove_key(self, member: RosterUser, flow: CoordinatorFlow) -> Roster:
         return self._keep(self._roster_file.load().with_key(member.user_id, None), flow)
 
-    def set_policy(self, policy: Policy, flow: CoordinatorFlow) -> Roster:
+    def name_coordinators(self, usernames: Collection[str] | None) -> None:
+        """Name a key's owner and deputy for the next policy. None changes nothing."""
+        if usernames is None:
+            return
+        roster = self._roster_file.load()
+        changed = with_coordinators(roster, usernames)
+        for old, new in zip(roster.members, changed.members, strict=True):
+            if old != new:
+                require_assignable(roster, old, new.person)
+        self._roster_file.save(changed)
+
+    def set_policy(
+        self, policy: Policy, flow: CoordinatorFlow, coordinators: Collection[str] | None = None
+    ) -> Roster:
         """Set an approval policy that is stricter than the cluster's own quorum.
 
         This works only if the policy change itself needs no approvals.
         """
+        self.name_coordinators(coordinators)
         roster = self._roster_file.load()
         if self._roster_file.cluster is None and roster.policy == Policy():
             return self._keep(replace(roster, policy=policy), flow)

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Set-up steps that apply the configuration with cloudhsm-cli and record the results."""
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import replace
 from functools import partial
 from hashlib import sha256
@@ -324,7 +324,7 @@ class ConfigActions(ClusterInfo):
     def require_sheets(self) -> SetupFacts:
         return self.create_policy(Policy(requires_sheet=True))
 
-    def create_policy(self, policy: Policy) -> SetupFacts:
+    def create_policy(self, policy: Policy, coordinators: Collection[str] = ()) -> SetupFacts:
         """Create the cluster's first approval policy; see ``PolicyEditor.create_first``."""
         key = self._configured_key()
         state = self.read_local_facts().cluster_state
@@ -334,7 +334,7 @@ class ConfigActions(ClusterInfo):
         )
         with cluster_lock(self):
             needs = max(key.manage, key.use, *quorums)
-            rules.create_first(WantedPolicy(policy, key.owner, "", needs))
+            rules.create_first(WantedPolicy(policy, key.owner, "", needs), coordinators)
         return self.read_local_facts()
 
     def make_key(self, owner: Login) -> SetupFacts:

@@ -4,7 +4,7 @@
 from collections.abc import Sequence
 
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QWidget
+from PySide6.QtWidgets import QPushButton, QWidget
 
 from approver_gui.flows.exchange.hand_over import FileWords
 from approver_gui.text import first_words
@@ -26,13 +26,14 @@ class BatchPhrase(ComparisonPhrase):
     def __init__(self) -> None:
         super().__init__()
         self.files: Sequence[FileWords] = ()
-        self.each_file = button(
-            tr("Different number of files?"),
-            lambda: FileWordsDialog(self.files, self).open(),
-            role="check",
-        )
-        self.each_file.hide()
-        self._rows.addWidget(self.each_file, alignment=Qt.AlignmentFlag.AlignLeft)
+        self.each_file = self._link(tr("Different number of files?"))
+        self.each_token = self._link(tr("Approver sees no words?"))
+
+    def _link(self, text: str) -> QPushButton:
+        link = button(text, lambda: FileWordsDialog(self.files, self).open(), role="check")
+        link.hide()
+        self._rows.addWidget(link, alignment=Qt.AlignmentFlag.AlignLeft)
+        return link
 
     def show_files(self, files: Sequence[FileWords]) -> None:
         self.files = files
@@ -40,6 +41,7 @@ class BatchPhrase(ComparisonPhrase):
         counted = tr("Comparison words for {count} files").format(count=len(files))
         self._heading = counted if is_batch else tr("Comparison words")
         self.each_file.setVisible(is_batch)
+        self.each_token.setVisible(is_batch and any(file.token_start for file in files))
         self.show_digest(
             batch_digest(file.digest for file in files),
             token_start="" if is_batch else files[0].token_start,

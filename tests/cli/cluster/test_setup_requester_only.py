@@ -51,3 +51,13 @@ def test_plan_is_refused_if_a_quorum_needs_the_requester(site, change, reason):
         parse_plan(site.plan.read_bytes(), site.plan)
     site.edit_plan((RULES, ""))
     assert not parse_plan(site.plan.read_bytes(), site.plan).excludes_requester
+
+
+@pytest.mark.parametrize(
+    ("deputy", "refusal"),
+    [("user2", "besides the coordinators"), ("user1", r"rules\.deputy.*share_with")],
+)
+def test_deputy_must_use_the_key_and_leave_enough_approvers(site, deputy, refusal):
+    site.write_plan(more=f'{RULES}deputy = "{deputy}"\n')
+    with pytest.raises(RefusedError, match=refusal):
+        parse_plan(site.plan.read_bytes(), site.plan)

@@ -11,7 +11,10 @@ from pathlib import Path
 
 from approver_gui.errors import TokenFileError
 from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
+from approver_gui.flows.people.policy import PolicyEditor, WantedPolicy
 from approver_gui.journal import Entry, Journal, JournalEvent, examine
+from approver_gui.keys import roster as rosters
+from approver_gui.keys.policy import PolicyStep
 from approver_gui.keys.signers import signature_of, signature_over
 from approver_gui.settings import AppFolders
 from approver_gui.signing.token_file import ServiceToken
@@ -178,6 +181,22 @@ class Exchange:
         """Save it under another name, as an editor on Windows would."""
         text = json.dumps(json.loads(self.rejection()), indent=4).replace("\n", "\r\n")
         self.token.with_name("answer.json").write_bytes(text.encode("utf-8-sig"))
+
+    def save_next_roster(self, *, is_approved: bool) -> None:
+        """Save the roster of another coordinator, who has adopted another change."""
+        recognition = ClusterRecognition(self.places, Clock())
+        recognition.select()
+        roster_file = recognition.roster_file
+        roster = roster_file.load()
+        policy = replace(roster.policy, needed=2)
+        token = PolicyEditor(roster_file, recognition.journal, Clock()).draft(
+            WantedPolicy(policy, "admin")
+        )
+        keys = [key_of(name) for name in self.approvers if is_approved]
+        token = token.signed(*(signature_of(key, token) for key in keys))
+        step = PolicyStep(token, tuple(key.public for key in keys))
+        newer = replace(roster, policy=policy, steps=(*roster.steps, step))
+        (self.drive / "policy-2.roster.json").write_bytes(rosters.dump(newer))
 
     def connect_other_drive(self) -> Path:
         self.connected.append(self.folder / "other stick")

@@ -52,7 +52,13 @@ class Row:
     recorded_in: JournalEvent | None = None  # the event with the reason, if not the column's
 
 
-NAMED = (Kind.REJECTION, Kind.UNVERIFIED_REJECTION, Kind.POSSIBLE_REJECTION, Kind.SILENT_FOLDER)
+NAMED = (
+    Kind.NEWER_POLICY,
+    Kind.REJECTION,
+    Kind.UNVERIFIED_REJECTION,
+    Kind.POSSIBLE_REJECTION,
+    Kind.SILENT_FOLDER,
+)
 OLD_NAME = "last-year.user1.rejected.json"
 MESSAGES = {
     Kind.EXECUTOR_REJECTION: REJECTION_REASON,
@@ -65,6 +71,7 @@ MESSAGES = {
     Kind.UNCHECKED_KEYS: "has not seen the keys",
     Kind.OWNER_COUNTS: "owns",
     Kind.UNREVIEWED_STOP: "allowance is unlimited",
+    Kind.NEWER_POLICY: "has approval policy number 2",
     Kind.SIGNED_FILE: "is identical to the earlier file",
     Kind.SIGNED_PAYMENTS: "repeats payments",
     Kind.SIGNED_CRL: "but the earlier CRL",
@@ -335,6 +342,21 @@ ROWS = (
         Need.POLICY,
         Need.THIRD_SIGNER,
     ),
+    # ``test_two_coordinators`` has this objection before a token.
+    Row(
+        "newer policy on the drive",
+        Kind.NEWER_POLICY,
+        Expected.REASON,
+        after(lambda it: it.save_next_roster(is_approved=True)),
+        (Need.POLICY, Need.THIRD_SIGNER),
+    ),
+    twin(
+        "roster that nobody has approved",
+        Kind.NEWER_POLICY,
+        after(lambda it: it.save_next_roster(is_approved=False)),
+        Need.POLICY,
+        Need.THIRD_SIGNER,
+    ),
     Row(
         "stop without approvals",
         Kind.UNREVIEWED_STOP,
@@ -430,7 +452,7 @@ ROWS = (
         "corrected payments that are then rejected",
         Kind.REJECTION,
         Expected.REASON,
-        replace(after_salaries(NEW_AMOUNT), steps=[reject]),
+        replace(after_salaries(NEW_AMOUNT), steps=(reject,)),
         (Need.FILE, Need.NO_EXECUTOR),
         says="repeats payments",
     ),

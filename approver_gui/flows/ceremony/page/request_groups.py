@@ -13,6 +13,7 @@ from approver_gui.flows.ceremony.record import RecordedToken, index_of
 from approver_gui.flows.ceremony.reviews.replies import ReviewStatus, review_status
 from approver_gui.flows.ceremony.reviews.requests import ReviewRequests, needs_password
 from approver_gui.flows.ceremony.reviews.store import StoredRequest
+from approver_gui.flows.ceremony.sheets import SheetSigners
 from approver_gui.journal import Journal
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, say
@@ -30,6 +31,8 @@ class RequestGroup:
     lost_token_at: datetime | None = None  # issue time of a token from an earlier session
     # one for each other operation that has executed the same content since
     repeat_warnings: tuple[Sentence, ...] = field(default=(), kw_only=True)
+    # the approvers who only sign tokens, as with OpenSSL, if their approvals would be enough
+    non_reviewers: tuple[str, ...] = field(default=(), kw_only=True)
     corrects: str = ""  # the ID of the operation to whose destinations it is due
 
     @property
@@ -65,12 +68,17 @@ class RequestGroup:
         return any(review and s.request.body == review.request.body for s in self.requests)
 
     @property
+    def is_reviewed(self) -> bool:
+        """Whether enough approvers have accepted, apart from those who cannot review."""
+        return bool(self.non_reviewers) or all(status.is_ready for status in self.statuses)
+
+    @property
     def needs_dialog(self) -> bool:
         """Whether a password or a decision about a warning must precede the token."""
         return (
             needs_password(self.requests[0])
             or any(stored.rejections for stored in self.requests)
-            or not all(status.is_ready for status in self.statuses)
+            or not self.is_reviewed
         )
 
     def obstacle(self, state: CoordinatorState, now: datetime) -> Sentence | None:
@@ -133,7 +141,25 @@ def read_group(
     created = reviews.creation_of(requests[0])
     corrects = "".join(created.texts("corrects")) if created else ""
     lost_at = max(times, default=None)
-    return RequestGroup(shown, statuses, lost_at, corrects, repeat_warnings=warnings)
+    is_ready = all(status.is_ready for status in statuses)
+    others = () if is_ready else _non_reviewers(shown, state, journal)
+    return RequestGroup(
+        shown, statuses, lost_at, corrects, repeat_warnings=warnings, non_reviewers=others
+    )
+
+
+def _non_reviewers(
+    requests: Sequence[StoredRequest], state: LoggedIn, journal: Journal
+) -> tuple[str, ...]:
+    """Return the approvers who only sign tokens, if the review waits for nobody else."""
+    if state.roster.policy.requires_sheet or state.user.is_executor:
+        return ()
+    cluster_ids = state.known_cluster.journal_ids if state.known_cluster else ()
+    if not (names := journal.summary(SheetSigners).without_sheets(cluster_ids)):
+        return ()
+    statuses = [review_status(stored, state.roster, names) for stored in requests]
+    counted = sorted(names.intersection(statuses[0].accepted))
+    return tuple(counted) if all(status.is_ready for status in statuses) else ()
 
 
 def _repeat_warnings(

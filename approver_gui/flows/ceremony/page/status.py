@@ -694,7 +694,7 @@ def _request_status(group: RequestGroup, facts: PageFacts) -> PageStatus:
         title = say("Send the operation to the approvers")
         action = NextAction.SEND
         detail = _NOT_COPIED.format(needed=group.needed)
-    elif not all(review.is_ready for review in group.statuses):
+    elif not group.is_reviewed:
         action = NextAction.ADD_REPLIES
         detail = facts.hand_over.message
     elif not is_rejected and group.obstacle(facts.session, facts.now) is None:
@@ -751,6 +751,8 @@ def _reviewer(
             done=accepted, count=len(group.requests)
         )
         return PersonStatus(name, "clock", say("Waiting"), detail)
+    if voter.username in group.non_reviewers:
+        return PersonStatus(name, "waiting", say("Signs only the token"))
     return PersonStatus(name, "waiting", say("No reply")) if is_sent else PersonStatus(name)
 
 

@@ -5,6 +5,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from pathlib import Path
 
+from approver_gui.flows.ceremony.colleagues.listing import Colleagues
 from approver_gui.flows.ceremony.final_check import (
     record_rejections,
     rejection_objections,
@@ -41,6 +42,7 @@ class RequestCheck:
 
     reviews: ReviewRequests
     signed_files: SignedFiles
+    colleagues: Colleagues
     collector: ReplyCollector
     roster: Roster
     has_executor: bool = False
@@ -55,14 +57,16 @@ class RequestCheck:
         if foreign:
             store.keep(RejectedFile(stored.request))
             stems = [source_stem(foreign), source_stem(Path(file_name(stored)))]
-        return record_rejections(
+        recorded = record_rejections(
             self.collector,
             store,
             self.roster,
             [stored.sheet],
             has_executor=self.has_executor,
             stems=stems,
-        ).objections
+        )
+        self.colleagues.take(self.collector.shared, self.roster)
+        return recorded.objections
 
     def judge(self, stored: StoredRequest, unreadable: Iterable[Objection]) -> Readiness:
         """Judge a request by what :meth:`read` has recorded and returned."""
@@ -73,6 +77,7 @@ class RequestCheck:
             *unreadable,
             *rejection_objections(stored.rejections, sheet, has_executor=self.has_executor),
             *unverified_objections(unverified, sheet, self.roster),
+            *self.colleagues.newer_policies(self.roster),
             *self.reviews.payload_objections(self.signed_files, stored),
         )
         return Readiness(stored, review_status(stored, self.roster), objections)

@@ -6,6 +6,7 @@ Only additions, ``leaving`` and ``lost_key`` count. A name that the plan omits c
 
 from collections.abc import Iterator
 
+from approver_gui.flows.cluster.coordinators import COORDINATORS
 from approver_gui.flows.people.policy import has_rules
 from approver_gui.flows.people.roster import MAX_PERSON_CHARACTERS
 from approver_gui.flows.setup.action_base import signing_key
@@ -167,7 +168,10 @@ def _joining(
             or (user in plan.cluster_config.to_register and has_rules(facts.roster))
         ) and not (facts.user(user) or (user in saved.users and user.user_id in noted.left))
         if gains_key or is_new or any(it.user == user for it in pending.joining):
-            yield Newcomer(user, keys, registers=user in plan.cluster_config.to_register)
+            person = COORDINATORS if name and name in plan.coordinators else ""
+            yield Newcomer(
+                user, keys, person, registers=user in plan.cluster_config.to_register
+            )
 
 
 def _leaving(plan: SetupPlan, facts: SetupFacts, pending: PeopleChange) -> Iterator[UserConfig]:

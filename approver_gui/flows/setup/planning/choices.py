@@ -153,6 +153,11 @@ USE_QUORUM = _quorum("use", lambda draft: draft.planned_approvers, PlanDraft.wit
 MANAGE_QUORUM = _quorum("manage", lambda draft: draft.planned_approvers)
 PURPOSE = _choice("purpose", lambda _draft: _PURPOSES, PlanDraft.with_purpose)
 OWNER = _choice("owner", lambda draft: {name: name for name in draft.crypto_users})
+DEPUTY = _choice(
+    "deputy",
+    lambda draft: {"": say("None"), **{name: name for name in draft.share_with}},
+    setter("chosen_deputy"),
+)
 KIND = _choice("kind", lambda draft: {k: _kind_name(k) for k in (*draft.kinds(), draft.kind)})
 
 

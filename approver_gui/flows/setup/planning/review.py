@@ -367,7 +367,7 @@ def _existing_key_problems(draft: PlanDraft) -> _Remarks:
     config = draft.config().key
     if facts is None or config is None:
         return
-    if adds_rule(draft.policy, facts.roster.policy) and has_rules(facts.roster):
+    if adds_rule(draft.policy, draft.coordinators, facts.roster) and has_rules(facts.roster):
         yield (
             say("This cluster already has an approval policy"),
             say(
@@ -490,6 +490,11 @@ def _user_advice(draft: PlanDraft) -> _Remarks:
 
 
 def _key_advice(draft: PlanDraft) -> _Remarks:
+    if 0 < draft.use <= len(draft.coordinators):
+        yield (
+            say("The coordinators can sign alone"),
+            say("The cluster counts both. Require three approvals, or use an executor."),
+        )
     if 0 < draft.manage < draft.use:
         text = say(
             "{manage} people can share the key with further users, although signing requires"

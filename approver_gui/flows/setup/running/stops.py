@@ -6,7 +6,7 @@ of ``SetupRunner`` that answer it.
 """
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 from enum import Enum
 from pathlib import Path
@@ -331,6 +331,8 @@ class ApprovalsStop:
     findings: FinalCheck | None = None
     operation: Sentence | None = None  # set only in a change of people, like ``kind``
     kind: ChangeStep | None = None
+    # how to sign a policy change, by the name of each approver who may be using OpenSSL
+    instructions: Mapping[str, Sentence | None] = field(default_factory=dict)
 
     @property
     def counted(self) -> int:
@@ -357,6 +359,7 @@ class FinishedStop:
 
     warnings: tuple[Sentence, ...] = ()
     password_advice: Sentence | None = None  # only in the run that finishes the set-up
+    baseline_advice: Sentence | None = None  # for the newcomers of a change of people
 
 
 Stop = (

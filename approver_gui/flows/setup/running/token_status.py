@@ -75,7 +75,7 @@ def _rejected(name: str, reasons: list[str]) -> PersonStatus:
 def _approver(name: str, stop: ApprovalsStop) -> PersonStatus:
     if name in stop.approved:
         return PersonStatus(verbatim(name), "good", say("Approved"))
-    return PersonStatus(verbatim(name), "waiting", say("No reply"))
+    return PersonStatus(verbatim(name), "waiting", say("No reply"), stop.instructions.get(name))
 
 
 def _problems(stop: ApprovalsStop) -> Iterator[OpenProblem]:

@@ -2,6 +2,8 @@
 """The warning about rejections that arrived after their operation had been executed."""
 
 from collections.abc import Callable, Iterable, Sequence
+from contextlib import suppress
+from datetime import datetime
 from functools import partial
 from pathlib import Path
 
@@ -9,6 +11,7 @@ from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QLineEdit, QWidget
 
 from approver_gui.errors import ApproverError
+from approver_gui.flows.ceremony.colleagues.receipts import ColleagueReceipts
 from approver_gui.flows.ceremony.late_rejections import (
     LATE_ADVICE,
     MAX_CLOSING_REASON_CHARACTERS,
@@ -71,6 +74,7 @@ class LateRejectionBanner(QWidget):
         self._drives = drives
         self._worker = Worker(self)  # A slow drive must not delay the session's steps.
         self._folders = RecentFolders(context.journal)
+        self._receipts = ColleagueReceipts(context.places, context.clock)
         self._is_scanning = False
         self._is_due = True
         self._silent = set[Path]()
@@ -110,11 +114,17 @@ class LateRejectionBanner(QWidget):
             roots = [Path(chosen)] if chosen else []
             is_due, self._is_due = self._is_due, False
             with watching():
-                self._worker.run(
-                    lambda: self._folders.poll(roots, self._drives(), now, is_due=is_due),
-                    self._record,
-                    self._fail,
-                )
+                job = partial(self._read_folders, roots, now, is_due=is_due)
+                self._worker.run(job, self._record, self._fail)
+
+    def _read_folders(self, roots: Sequence[Path], now: datetime, *, is_due: bool) -> bool:
+        """Poll the folders, and store other coordinators' receipts. Runs in the worker."""
+        before = self._folders.shared
+        has_unchecked = self._folders.poll(roots, self._drives(), now, is_due=is_due)
+        if self._folders.shared is not before:
+            with suppress(ApproverError):  # It is reported before a token, and in the evidence.
+                self._receipts.store(self._folders.shared)
+        return has_unchecked
 
     def _record(self, has_unchecked: bool) -> None:
         context = self._context

@@ -96,7 +96,14 @@ class ExportPeriodDialog(TaskDialog):
         self.outcome.show_or_hide("")
         language = language_of(context.settings.language)
         job = partial(
-            export_period, context.places, period, out, context.clock, tr, language=language
+            export_period,
+            context.places,
+            period,
+            out,
+            context.clock,
+            tr,
+            language=language,
+            drives=context.drives,
         )
         self._worker.run(job, partial(self._show, out), self.fail)
 

@@ -10,6 +10,7 @@ from typing import assert_never
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QWidget
 
 from approver_gui.flows.cluster.cluster_state import ClusterState
+from approver_gui.flows.cluster.coordinators import COORDINATORS, is_coordinator
 from approver_gui.flows.cluster.known_keys import KeyRecord
 from approver_gui.flows.people.overview import PeopleOverview
 from approver_gui.flows.people.roster import MAX_PERSON_CHARACTERS
@@ -178,7 +179,16 @@ class PeopleChangeDialog(TaskDialog):
         own = [name for name, key in self._keys.items() if leaver in key.users]
         self.keys.offer(list(self._keys), own if leaver else self._keys)
         self.field(tr("Newcomer's HSM user name"), self.name)
-        self.field(tr("Person's name (optional)"), self.person, optional=True)
+        if (
+            leaver
+            and member
+            and is_coordinator(self._overview.roster, member)
+            and not self._is_taken_over
+        ):
+            self.person.setText(COORDINATORS)
+            self.note(tr("The newcomer becomes the deputy."))
+        else:
+            self.field(tr("Person's name (optional)"), self.person, optional=True)
         self.field(tr("Role"), self.role)
         self.field(tr("Keys to share"), self.keys)
         text = tr(

@@ -188,7 +188,8 @@ class _ChangeFinishedView(LastView):
         is_whole = all(row.state is not PartState.SKIPPED for row in rows)
         title = tr("The change is complete") if is_whole else tr("Some steps were not done")
         super().__init__(controller, stop, title, about)
-        self.fill(MessagePanel("doubt", message=first_lines(stop.warnings)))
+        baseline = MessagePanel("read", message=translate(stop.baseline_advice))
+        self.fill(MessagePanel("doubt", message=first_lines(stop.warnings)), baseline)
 
 
 # --- Page ---

@@ -11,6 +11,7 @@ from PySide6.QtCore import QObject, Signal
 
 from approver_gui.errors import JournalError
 from approver_gui.flows.ceremony.final_check import new_rejections
+from approver_gui.flows.ceremony.model import CoordinatorState, LoggedIn
 from approver_gui.flows.ceremony.operation_folders import (
     FoundFolders,
     WrittenFiles,
@@ -30,6 +31,7 @@ from approver_gui.flows.exchange.watched_folder import Files, FolderContent, Fol
 from approver_gui.flows.folder_timeout import watching
 from approver_gui.flows.gate.collector import Baselines, ReplyCollector
 from approver_gui.flows.user_files import drive_name
+from approver_gui.keys.roster import Roster
 from approver_gui.tokens.documents import may_be_rejection
 from approver_gui.ui.controls.worker import Worker
 from approver_gui.ui.coordinator.context import POLL_MS, CoordinatorContext, FolderWatch
@@ -79,7 +81,23 @@ class DriveWatch(FolderWatch):
         self._seen: dict[str, set[str]] = {}  # file names by destination ID
         if remembered := context.settings.hand_over_folder:
             self.watch = FolderContent(Path(remembered))
+        self._roster: Roster | None = None
         context.settings_changed.connect(self._follow_settings)
+        context.state_changed.connect(self._follow_roster)
+
+    def _follow_roster(self, state: CoordinatorState) -> None:
+        """Read the replies again if more of them may count, such as after an import."""
+        before = self._roster
+        self._roster = state.roster if isinstance(state, LoggedIn) else before
+        if (
+            before
+            and self._roster
+            and before is not self._roster
+            and _keys(self._roster) - _keys(before)
+        ):
+            self.watch = self.watch and self._first_snapshot(self.watch.folder)
+            self.others = ()
+            self.scan_again()
 
     def _follow_settings(self) -> None:
         """Use the folder that was chosen on another page, such as during the set-up."""
@@ -256,3 +274,7 @@ class DriveWatch(FolderWatch):
                 self.fresh.emit(replies)
         if errors := [error for scan in scans for error in scan.watch.errors]:
             self.unreadable.emit(errors)
+
+
+def _keys(roster: Roster) -> set[tuple[str, object]]:
+    return {(member.user_id, member.key) for member in roster.members if member.key}

@@ -21,7 +21,7 @@ from approver_gui.flows.ceremony.page.execution_steps import (
 from approver_gui.flows.ceremony.page.state import batch_status, idle_batch
 from approver_gui.flows.gate.collector import ReplyCollector
 from approver_gui.flows.gate.objections import UNANSWERED, Clearance
-from approver_gui.ui.coordinator.ceremony.answer_dialog import RepeatDialog
+from approver_gui.ui.coordinator.ceremony.answer_dialog import RepeatDialog, ask_about_repeats
 from approver_gui.ui.coordinator.ceremony.dialogs import ConfirmExecutionDialog
 from approver_gui.ui.coordinator.ceremony.model import CeremonyModel, PagePart
 
@@ -77,13 +77,22 @@ class BatchRunner(PagePart):
             batch = batch_status(self._state, batch_id).batch.after(step)
             self._model.set(self._state.with_batch(batch))
             if step.halt:
-                self._end(batch_id, step.halt)
+                self._halt(batch, step.halt)
             else:
                 self._continue(batch_id, run.after_step())
 
         self._context.do(
             partial(run.take_step, batch=status.batch), done, partial(self._end, batch_id)
         )
+
+    def _halt(self, batch: Batch, error: ApproverError) -> None:
+        """End a run. If the gate refused a transaction's first token, ask for an answer."""
+
+        def request(clearance: Clearance) -> None:
+            self.begin(replace(batch, clearance=clearance), UNANSWERED)
+
+        is_asked = not batch.first and ask_about_repeats(error, request, self._page)
+        self._end(batch.id, None if is_asked else error)
 
     def _ask_about_repeats(self, batch_id: str) -> None:
         """Offer to request the files that were left out because they repeat signed ones."""
