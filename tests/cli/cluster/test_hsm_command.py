@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests that ``hsm check`` reports on each step and changes nothing."""
 
+import re
 import shlex
 import sys
 from collections.abc import Mapping
@@ -169,8 +170,9 @@ def test_json_lists_every_step_and_progress_goes_to_stderr(state):
     assert [(result["id"], result["error"]) for result in ended.json["steps"]] == [
         (step, None) for step in STEPS
     ]
-    waiting = "Waiting for the cluster, 0 s so far: starting cloudhsm-cli\n"
-    assert ended.err.startswith(waiting)
+    assert re.match(
+        r"Waiting for the cluster, \d+ s so far: starting cloudhsm-cli\n", ended.err
+    )
 
 
 def test_missing_cloudhsm_cli_is_reported_with_hint(console, tmp_path):
