@@ -14,9 +14,9 @@ from approver_gui.flows.cluster.roster_file import keys_at
 from approver_gui.flows.receipts import receipt as receipts
 from approver_gui.flows.receipts import receipt_file
 from approver_gui.flows.user_files import read_file
-from approver_gui.keys import roster as rosters
 from approver_gui.keys.pem import parse_public_pem
-from approver_gui.keys.roster import Roster
+from approver_gui.keys.team import roster as rosters
+from approver_gui.keys.team.roster import Roster
 from approver_gui.signing.checks import Finding, Verdict
 from approver_gui.signing.messages import ApproverError
 from approver_gui.signing.rsa_key import PublicKey

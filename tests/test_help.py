@@ -10,7 +10,7 @@ from itertools import takewhile
 import pytest
 
 from approver_gui.cli.command_table import FAULTS
-from approver_gui.flows.setup.plan import parse_plan
+from approver_gui.features.setup.plan import parse_plan
 from approver_gui.hsm.embedded import WHAT_IT_IS
 from approver_gui.keys.algorithms import KeyKind, Mechanism
 from approver_gui.translations import german

@@ -11,11 +11,11 @@ MESSAGE_FUNCTIONS = ("say", "tr")
 VALID = re.compile(r"\bvalid(ly|ated?)?\b", re.IGNORECASE)
 NOT_VALID = re.compile(r"\bnot (form )?(a )?valid\b")
 ABOUT_CERTIFICATES = {
-    "flows/certificates/root_ca.py",
-    "cluster/certificates.py",
-    "cluster/chains.py",
-    "cluster/issuing.py",
-    "ui/coordinator/setup/cluster_stops.py",
+    "features/certificates/root_ca.py",
+    "features/setup/cluster/certificates.py",
+    "features/setup/cluster/chains.py",
+    "features/setup/cluster/issuing.py",
+    "features/setup/ui/cluster_stops.py",
 }
 
 

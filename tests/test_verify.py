@@ -11,7 +11,7 @@ import pytest
 
 from approver_gui import signing, verify
 from approver_gui.tokens.statements import requester_statements
-from tests.flows.evidence.sample_receipt import (
+from tests.flows.receipts.sample_receipt import (
     ROOT,
     SAMPLE_FOLDER,
     SAMPLE_PAYLOAD,

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Cluster initialisation: certificate checks, the issuing CA and the AWS API.
+"""The control plane's interface, and a strict parser for a cluster's certificates.
 
 ``certificates`` reads the certificates that prove an HSM is genuine and belongs to its owner.
 ``authority`` is the issuing CA that signs the cluster CSR. ``port`` defines the control plane

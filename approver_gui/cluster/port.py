@@ -7,9 +7,10 @@ Source: AWS CloudHSM API Reference, "Cluster", "Hsm", "Certificates".
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
-from enum import StrEnum
+from enum import Enum, StrEnum
 from typing import Protocol
 
+from approver_gui.errors import HsmRefusedError
 from approver_gui.text import Sentence, say
 
 MODES: Mapping[str, tuple[str, ...]] = {
@@ -175,3 +176,19 @@ class ControlPlane(Protocol):
 
     def delete_cluster(self, cluster_id: str) -> None:
         """Delete a cluster that has no HSMs. Its backups are kept."""
+
+
+class RootOwner(Enum):
+    """The owner of a root certificate: AWS or the HSM manufacturer."""
+
+    AWS = "aws"
+    MANUFACTURER = "manufacturer"
+
+
+def no_such_kind(why: Sentence) -> HsmRefusedError:
+    return HsmRefusedError(
+        say("Unsupported cluster type"),
+        say("{why} Nothing was sent.").format(why=why),
+        say("Choose a different HSM type or mode."),
+        code=ControlPlaneRefusal.WRONG_STATE,
+    )

@@ -30,7 +30,7 @@ from bench.figures import say
 from tooling.sample_operation import signing_sheet, supplier_payment
 from tooling.sample_transaction import write_token
 
-from approver_gui.flows.approving.batches import save_all, sign_all
+from approver_gui.flows.approving.batch.batches import save_all, sign_all
 from approver_gui.flows.approving.flow import ApproverFlow
 from approver_gui.flows.approving.states import PendingSignature
 from approver_gui.journal import Journal

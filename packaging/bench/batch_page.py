@@ -16,9 +16,9 @@ from PySide6.QtCore import QTimer
 from tooling.sample_approval import Rehearsal
 from tooling.sample_operation import add_token, write_operation
 
+from approver_gui.features.rehearsal.ui.window_driver import WindowDriver, offscreen_app
 from approver_gui.ui.approver.review.dialogs import SignBatchDialog
 from approver_gui.ui.controls.batch_words import FileWordsDialog
-from approver_gui.ui.rehearsal.window_driver import WindowDriver, offscreen_app
 
 FILES = 100
 _STEPS = (

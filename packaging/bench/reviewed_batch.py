@@ -22,6 +22,7 @@ from PySide6.QtCore import Qt, QTimer
 from PySide6.QtWidgets import QWidget
 
 from approver_gui import dependencies, launcher
+from approver_gui.features.rehearsal.ui.window_driver import WindowDriver, offscreen_app
 from approver_gui.flows.ceremony.coordinator import CoordinatorFlow
 from approver_gui.flows.ceremony.model import Ceremony, Connected, LoggedIn, ReadyToExecute
 from approver_gui.flows.ceremony.operations.kinds import SignPayload
@@ -31,8 +32,8 @@ from approver_gui.flows.cluster.cluster_connection import Embedded, to_text
 from approver_gui.flows.cluster.cluster_state import KeyName
 from approver_gui.flows.rehearsal.rehearsal_cluster import LABEL, USERS
 from approver_gui.hsm.types import KeyClass, Role
-from approver_gui.keys.roster import Roster, RosterUser
-from approver_gui.keys.signers import signature_over
+from approver_gui.keys.team.roster import Roster, RosterUser
+from approver_gui.keys.team.signers import signature_over
 from approver_gui.settings import AppFolders
 from approver_gui.signing.token_file import Approval
 from approver_gui.tokens import codec, operation_file
@@ -40,7 +41,6 @@ from approver_gui.tokens.mechanisms import Hash, Mechanism
 from approver_gui.ui.coordinator.ceremony.dialogs import SaveBatchDialog
 from approver_gui.ui.coordinator.ceremony.request_view import RequestTokenDialog
 from approver_gui.ui.coordinator.controller import CoordinatorController
-from approver_gui.ui.rehearsal.window_driver import WindowDriver, offscreen_app
 
 FEW, MANY = 10, 100
 _STEPS = ("requesting the tokens", "reading the replies", "signing", "saving")

@@ -26,8 +26,8 @@ from PySide6.QtCore import (
 from PySide6.QtWidgets import QApplication, QLabel, QMessageBox
 
 from approver_gui import dependencies, launcher
+from approver_gui.features.setup.planning.draft import ClusterLocation
 from approver_gui.flows.ceremony.model import LoggedIn
-from approver_gui.flows.setup.planning.draft import ClusterLocation
 from approver_gui.settings import AppFolders
 from approver_gui.ui.approver.window import ApproverController
 from approver_gui.ui.controls.panels import MessageBar, MessagePanel, Panel

@@ -13,6 +13,7 @@ from pathlib import Path
 from PySide6.QtWidgets import QApplication
 
 from approver_gui.airgap import Airgap
+from approver_gui.features.rehearsal.ui.window_driver import WindowDriver
 from approver_gui.flows.approving.checks.token_opened import TokenOpened
 from approver_gui.flows.approving.states import TokenSaved
 from approver_gui.journal import Journal
@@ -22,7 +23,6 @@ from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.approver.keys.dialogs import NewKeyDialog, NewKeyStepsDialog
 from approver_gui.ui.approver.review.dialogs import ApproveDialog
 from approver_gui.ui.approver.window import ApproverController, MainWindow
-from approver_gui.ui.rehearsal.window_driver import WindowDriver
 from approver_gui.ui.shell.app import open_window
 from approver_gui.ui.shell.window import HEIGHT, WIDTH
 

@@ -40,10 +40,18 @@ from tooling.sample_operation import add_token, supplier_payment, write_operatio
 
 from approver_gui import dependencies
 from approver_gui.airgap import Airgap
+from approver_gui.features.certificates.ui.certificate_dialogs import IssueCertificateDialog
+from approver_gui.features.practice.cluster_session import ClusterPracticeSession
+from approver_gui.features.practice.samples import SAMPLES, SampleFile
+from approver_gui.features.practice.session import REQUESTER, PracticeStage, simulated_token
+from approver_gui.features.practice.ui.coordinator import ClusterPracticeGuide
+from approver_gui.features.rehearsal.ui.drivers import CoordinatorDriver
+from approver_gui.features.rehearsal.ui.window_driver import (
+    WindowDriver,
+    dispose,
+    offscreen_app,
+)
 from approver_gui.flows.approving.checks.token_opened import TokenOpened
-from approver_gui.flows.practice.cluster_session import ClusterPracticeSession
-from approver_gui.flows.practice.samples import SAMPLES, SampleFile
-from approver_gui.flows.practice.session import REQUESTER, PracticeStage, simulated_token
 from approver_gui.hsm.types import Role
 from approver_gui.journal import Journal
 from approver_gui.keys.store import KeyStore, no_keyring
@@ -63,11 +71,7 @@ from approver_gui.ui.controls.theme import (
     set_text_size,
     translate,
 )
-from approver_gui.ui.coordinator.certificates.certificate_dialogs import IssueCertificateDialog
 from approver_gui.ui.coordinator.controller import CEREMONY, CERTIFICATES, SETUP, TEAM
-from approver_gui.ui.practice.coordinator import ClusterPracticeGuide
-from approver_gui.ui.rehearsal.drivers import CoordinatorDriver
-from approver_gui.ui.rehearsal.window_driver import WindowDriver, dispose, offscreen_app
 
 PICTURES = Path(__file__).resolve().parents[2] / "resources" / "help" / "pictures"
 LANGUAGES = ("en", "de")

@@ -11,13 +11,13 @@ from approver_gui.cli.coordinator import execute_command
 from approver_gui.cli.coordinator.execute_session import ExecuteContext
 from approver_gui.flows.ceremony.operations.signatures import SignatureStore
 from approver_gui.flows.exchange.nearby_files import SHEET_ENDING
-from approver_gui.keys.roster import dump
+from approver_gui.keys.team.roster import dump
 from approver_gui.signing.token_file import ServiceToken
 from approver_gui.tokens.codec import parse
 from approver_gui.tokens.operation_file import parse_operation
 from tests.cli.codes import DONE
 from tests.cli.console import CommandResult, run_directly
-from tests.cluster.certificate_builders import Ca, certificates
+from tests.features.setup.cluster.certificate_builders import Ca, certificates
 from tests.flows.cluster_harness import (
     ADMINS,
     DOCUMENT,

@@ -6,8 +6,8 @@ import json
 from approver_gui.flows.cluster.cluster_connection import Local
 from approver_gui.flows.cluster.cluster_identity import ClusterIdentity
 from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
-from approver_gui.keys.roster import parse
-from approver_gui.keys.signers import signature_of
+from approver_gui.keys.team.roster import parse
+from approver_gui.keys.team.signers import signature_of
 from approver_gui.tokens.codec import dump as dump_token
 from approver_gui.tokens.policy import parse as parse_change
 from tests.cli.codes import DONE

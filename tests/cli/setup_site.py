@@ -6,20 +6,21 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
-from approver_gui.cli.cluster import setup_command
-from approver_gui.cli.cluster.setup_command import SetupContext
 from approver_gui.cli.command_line import CommandLine
 from approver_gui.cli.exit_codes import ExitCode, exit_code
 from approver_gui.cli.signals import SignalHandler
 from approver_gui.cli.terminal import Terminal
-from approver_gui.cluster.certificates import ClusterCertificates, RootOwner, fingerprint
-from approver_gui.cluster.port import ControlPlane
+from approver_gui.cluster.port import ControlPlane, RootOwner
 from approver_gui.errors import ApproverError
+from approver_gui.features.setup.cli import setup_command
+from approver_gui.features.setup.cli.setup_command import SetupContext
+from approver_gui.features.setup.cluster.certificates import ClusterCertificates, fingerprint
+from approver_gui.features.setup.flow import open_setup
+from approver_gui.features.setup.planning.writer import open_plan
 from approver_gui.flows.cluster.cluster_connection import Connection, tool
 from approver_gui.flows.cluster.embedded_cluster import EmbeddedPlane
-from approver_gui.flows.setup.flow import SetupDependencies, open_setup
-from approver_gui.flows.setup.planning.writer import open_plan
-from approver_gui.flows.setup.target import AwsChoice
+from approver_gui.flows.cluster.setup_dependencies import SetupDependencies
+from approver_gui.flows.cluster.setup_target import AwsChoice
 from approver_gui.hsm.cloudhsm_cli import CloudhsmCli
 from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.port import HsmSession, Request
@@ -30,9 +31,9 @@ from approver_gui.keys.store import KeyStore, Protection
 from approver_gui.settings import AppFolders
 from approver_gui.signing.key_file import Secret
 from tests.cli.console import CommandResult, fail_on_prompt, piped, run_directly
-from tests.cluster.described import certificates_of
+from tests.features.setup.cluster.described import certificates_of
+from tests.features.setup.harness import ToolSession
 from tests.flows.cluster_harness import FaultyHsm, InjectedFault
-from tests.flows.setup.harness import ToolSession
 from tests.hsm.embedded.owned import fast_certificates
 from tests.keys.stand_ins import FAST_ARGON2, PASSPHRASE, raise_no_keyring
 

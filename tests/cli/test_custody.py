@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 import pytest
 
-from approver_gui.flows.approving.key_management import KeyManager
+from approver_gui.flows.approving.own_keys.key_management import KeyManager
 from approver_gui.journal import Journal
 from approver_gui.keys.cards.smart_cards import SmartCardKey
 from approver_gui.keys.sealed import AUTHORITY
@@ -47,8 +47,8 @@ def custody_of(console, kind):
         store = KeyStore(places.keys_folder, no_keyring, clock, FAST_ARGON2)
         return KeyManager(store, journal), store, journal
     # Windows runs the other case, and cannot load the coordinator.
-    from approver_gui.cluster.authority import CaStore
-    from approver_gui.flows.setup.authority_management import AuthorityManager
+    from approver_gui.features.setup.authority_management import AuthorityManager
+    from approver_gui.features.setup.cluster.authority import CaStore
 
     store = KeyStore(places.authorities_folder, no_keyring, clock, FAST_ARGON2, AUTHORITY)
     authorities = CaStore(places.authorities_folder, store, clock)

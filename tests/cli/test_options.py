@@ -29,16 +29,6 @@ from approver_gui.cli.approver import (
     reject_command,
     sign_command,
 )
-from approver_gui.cli.cluster import (
-    authority_command,
-    cluster_command,
-    executor_command,
-    hsm_command,
-    missed_hsms,
-    serve_command,
-    setup_command,
-    verify_command,
-)
 from approver_gui.cli.command_line import (
     JsonOptions,
     WindowOptions,
@@ -48,15 +38,24 @@ from approver_gui.cli.command_line import (
     window_parser,
 )
 from approver_gui.cli.coordinator import (
-    ca_command,
-    evidence_command,
     execute_command,
     finish_command,
+    hsm_command,
+    missed_hsms,
     public_key_command,
     receipt_command,
-    rehearse_command,
     request_command,
     roster_command,
+)
+from approver_gui.features.certificates.cli import ca_command
+from approver_gui.features.evidence.cli import evidence_command
+from approver_gui.features.executor.cli import executor_command, serve_command
+from approver_gui.features.rehearsal.cli import rehearse_command
+from approver_gui.features.setup.cli import (
+    authority_command,
+    cluster_command,
+    setup_command,
+    verify_command,
 )
 
 pytestmark = pytest.mark.linux_only("it loads the coordinator's side")

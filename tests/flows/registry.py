@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """A coordinator harness that can build ceremony reports."""
 
+from approver_gui.features.evidence.report import Report, ReportContext, report_of_ceremony
 from approver_gui.flows.ceremony.model import Ceremony, Executed
-from approver_gui.flows.evidence.report import Report, ReportContext, report_of_ceremony
 from approver_gui.keys.signatures import SignatureEncodings
 from tests.flows.ceremony.executing import execute_ceremony
 from tests.flows.cluster_harness import CoordinatorHarness

@@ -5,8 +5,8 @@ import pytest
 
 from approver_gui.errors import FileAccessError
 from approver_gui.flows.ceremony.batch import files_in
+from approver_gui.flows.ceremony.past_rosters import journal_files
 from approver_gui.flows.cluster.cluster_identity import KnownClusters
-from approver_gui.flows.evidence.past_rosters import journal_files
 from approver_gui.flows.user_files import is_directory, is_regular_file, path_exists
 
 pytestmark = pytest.mark.linux_only("creating links needs privileges on Windows")

@@ -6,7 +6,7 @@ from functools import cache
 
 from cryptography.hazmat.primitives import serialization
 
-from approver_gui.keys.signers import signature_of
+from approver_gui.keys.team.signers import signature_of
 from approver_gui.signing import rsa_key
 from approver_gui.signing.token_file import Approval, ServiceToken, with_signatures
 from approver_gui.tokens.codec import digests, dump, parse

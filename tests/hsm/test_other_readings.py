@@ -6,7 +6,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from approver_gui.cli.cluster.hsm_command import check
+from approver_gui.cli.coordinator.hsm_command import check
 from approver_gui.errors import (
     ApproverError,
     HsmOutcomeUnknownError,

@@ -3,7 +3,7 @@
 
 import pytest
 
-from approver_gui.cluster.chains import Proof
+from approver_gui.features.setup.cluster.chains import Proof
 from approver_gui.journal import Journal, examine
 from approver_gui.payloads.formats import Purpose
 from approver_gui.tokens.sheet import SIGN_TRANSACTION

@@ -30,7 +30,7 @@ def setup_journey(qtbot, tmp_path):
 @pytest.fixture
 def simulated_aws(setup_journey, isolate_aws_environment):
     """Provide a mocked AWS API. The test's module must import ``isolate_aws_environment``."""
-    from tests.cluster.aws_stand_in import stand_in
+    from tests.features.setup.cluster.aws_stand_in import stand_in
     from tests.journeys.simulated_aws import SimulatedAws
 
     (folder := setup_journey.folder / "aws").mkdir()

@@ -10,12 +10,12 @@ from approver_gui.cli.terminal import Terminal
 from approver_gui.dependencies import Dependencies
 from approver_gui.journal import JournalEvent
 from approver_gui.keys.algorithms import KeyKind
-from approver_gui.keys.signers import signature_over
+from approver_gui.keys.team.signers import signature_over
 from approver_gui.tokens import rejection
 from approver_gui.tokens.operation_file import parse_operation
 from tests.cli.codes import DONE
 from tests.cli.console import CommandResult, fail_on_prompt
-from tests.flows.executor.harness import LABEL, OWNER, ExecutorHost, now
+from tests.features.executor.harness import LABEL, OWNER, ExecutorHost, now
 from tests.hsm.approvers import approved, approved_sheet, key_of
 from tests.keys.stand_ins import FAST_ARGON2, raise_no_keyring
 

@@ -15,9 +15,9 @@ from pytestqt.qt_compat import qt_api
 from pytestqt.qtbot import QtBot
 
 from approver_gui import dependencies, launcher
+from approver_gui.features.practice.ui.first_lesson import FirstLessonGuide
 from approver_gui.settings import AppFolders
-from approver_gui.ui.practice.first_lesson import FirstLessonGuide
-from tests.ui.practice.learner import CHEAT, FINISH, SIGN, Learner
+from tests.features.practice.ui.learner import CHEAT, FINISH, SIGN, Learner
 
 
 def follow_lesson(learner: Learner, folder: Path) -> None:

@@ -19,8 +19,8 @@ from approver_gui.cli.terminal import Terminal
 from approver_gui.dependencies import Dependencies
 from approver_gui.flows.ceremony.operations import kinds
 from approver_gui.keys.algorithms import KeyKind
-from approver_gui.keys.roster import Roster, RosterUser
-from approver_gui.keys.roster import dump as dump_roster
+from approver_gui.keys.team.roster import Roster, RosterUser
+from approver_gui.keys.team.roster import dump as dump_roster
 from tests.cli.codes import DONE
 from tests.cli.console import ROOT, CommandResult, Console
 from tests.hsm.approvers import key_of

@@ -4,13 +4,13 @@
 from functools import partial
 
 from approver_gui.cli.coordinator import execute_command
+from approver_gui.features.setup.planning.store import PlanStore, describe_at_aws
+from approver_gui.features.setup.running import stops
 from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
-from approver_gui.flows.setup.planning.store import PlanStore, describe_at_aws
-from approver_gui.flows.setup.running import stops
 from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.embedded.state import Fault, FaultKind
 from tests.cli.console import run_directly
-from tests.flows.setup.runs import Run
+from tests.features.setup.runs import Run
 
 ADMINS, MISSED_HSM = ("admin", "admin2"), "may have missed an HSM"
 

@@ -11,12 +11,12 @@ from cryptography.hazmat.primitives.serialization import load_pem_private_key
 from approver_gui.app import main
 from approver_gui.cli.terminal import Terminal
 from approver_gui.dependencies import Dependencies
-from approver_gui.keys.signers import signature_of
+from approver_gui.keys.team.signers import signature_of
 from approver_gui.signing.rsa_key import APPROVER, require_ours
 from approver_gui.signing.token_file import Approval
 from approver_gui.tokens import codec, operation_file
 from tests.cli.console import CommandResult, fail_on_prompt, piped
-from tests.flows.executor.harness import now
+from tests.features.executor.harness import now
 from tests.hsm.harness import password
 from tests.journeys.executor_client import WatchedStream
 from tests.keys.stand_ins import FAST_ARGON2, raise_no_keyring

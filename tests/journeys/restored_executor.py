@@ -6,7 +6,7 @@ import re
 import shlex
 import shutil
 
-from approver_gui.flows.executor.folder import ExecutorFolder
+from approver_gui.features.executor.folder import ExecutorFolder
 from approver_gui.journal import Journal
 from approver_gui.settings import AppFolders
 from tests.cli.codes import DONE

@@ -11,18 +11,18 @@ from pathlib import Path
 from PySide6.QtWidgets import QAbstractButton, QComboBox, QLineEdit
 from pytestqt.qtbot import QtBot
 
-from approver_gui.cluster.certificates import RootOwner
+from approver_gui.cluster.port import RootOwner
+from approver_gui.features.evidence.audit_export import export_period, verify_export
+from approver_gui.features.evidence.period import ExportPeriod
+from approver_gui.features.setup.plan import SetupPlan
+from approver_gui.features.setup.planning.store import PlanStore
 from approver_gui.flows.approving.record import records_of
-from approver_gui.flows.evidence.audit_export import export_period, verify_export
-from approver_gui.flows.evidence.period import ExportPeriod
-from approver_gui.flows.setup.plan import SetupPlan
-from approver_gui.flows.setup.planning.store import PlanStore
 from approver_gui.hsm.embedded.cluster import Cluster, Status
-from approver_gui.keys.roster import parse as parse_roster
+from approver_gui.keys.team.roster import parse as parse_roster
 from approver_gui.tokens.voters import Policy
 from approver_gui.ui.controls.blocks import ComparisonPhrase
 from approver_gui.ui.coordinator.fields import Fingerprint
-from tests.cluster.aws_stand_in import REGION
+from tests.features.setup.cluster.aws_stand_in import REGION
 from tests.hsm.approvers import public_pem
 from tests.journeys.setup_computers import CoordinatorComputer, approver_computer
 from tests.journeys.simulated_aws import SUBNETS, SimulatedAws

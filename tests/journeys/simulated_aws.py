@@ -13,10 +13,10 @@ from pathlib import Path
 from cryptography import x509
 from cryptography.hazmat.primitives.hashes import SHA256
 
-from approver_gui.cluster.certificates import ROOT_FILE_NAMES, RootOwner
-from approver_gui.cluster.port import ClusterDescription, HsmDescription, NewCluster
+from approver_gui.cluster.port import ClusterDescription, HsmDescription, NewCluster, RootOwner
+from approver_gui.features.setup.cluster.certificates import ROOT_FILE_NAMES
 from approver_gui.flows.cluster.embedded_cluster import EmbeddedPlane
-from tests.cluster.aws_stand_in import CHANGES, CLUSTER, REGION, StandIn, answer
+from tests.features.setup.cluster.aws_stand_in import CHANGES, CLUSTER, REGION, StandIn, answer
 from tests.hsm.embedded.owned import fast_certificates
 
 SUBNETS = {f"{REGION}a": "subnet-0123456789abcdef0", f"{REGION}b": "subnet-0123456789abcdef1"}

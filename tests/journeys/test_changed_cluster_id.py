@@ -7,21 +7,21 @@ from dataclasses import replace
 
 import pytest
 
+from approver_gui.features.setup.planning.store import PlanStore
+from approver_gui.features.setup.planning.writer import open_plan
+from approver_gui.features.setup.running.stops import FinishedStop
+from approver_gui.features.setup.ui.id_question import IdQuestionPanel
 from approver_gui.flows.ceremony.model import SignedOut
 from approver_gui.flows.cluster.cluster_identity import cluster_of
 from approver_gui.flows.exchange.reply_checks import difference
-from approver_gui.flows.setup.key_doubts import open_doubts
-from approver_gui.flows.setup.leftover_accounts import recorded_accounts
-from approver_gui.flows.setup.planning.store import PlanStore
-from approver_gui.flows.setup.planning.writer import open_plan
-from approver_gui.flows.setup.running.stops import FinishedStop
+from approver_gui.flows.people.key_doubts import open_doubts
+from approver_gui.flows.people.leftover_accounts import recorded_accounts
 from approver_gui.journal import JournalEvent
 from approver_gui.tokens.content import rejection_scope
-from approver_gui.ui.coordinator.setup.id_question import IdQuestionPanel
+from tests.features.setup.ui.stage import SetupStage
 from tests.flows.approving.operation import a_sheet, key_token
 from tests.hsm.embedded.owned import owned_cluster
 from tests.journeys.changing_site import LATER_ID, NEW_ID, OLD_ID, ChangingSite
-from tests.ui.coordinator.setup.stage import SetupStage
 
 pytestmark = pytest.mark.linux_only("coordinators need Linux")
 

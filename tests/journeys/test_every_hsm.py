@@ -6,17 +6,18 @@ from datetime import timedelta
 
 import pytest
 
-from approver_gui.cluster.aws_answers import no_credentials
 from approver_gui.errors import RefusedError
+from approver_gui.features.setup.cluster.aws_answers import no_credentials
+from approver_gui.features.setup.running import stops
+from approver_gui.features.setup.ui.people_form import PeopleAction
 from approver_gui.flows.ceremony.operations.admin import DeleteUserOperation
-from approver_gui.flows.setup.running import stops
 from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.types import Role
 from approver_gui.journal import JournalEvent
 from approver_gui.signing.messages import Secret
-from approver_gui.ui.coordinator.people.people_form import PeopleAction
-from tests.cluster.conftest import isolate_aws_environment  # noqa: F401
-from tests.flows.setup.runs import CLUSTER, SUBNETS, Run
+from tests.features.setup.cluster.conftest import isolate_aws_environment  # noqa: F401
+from tests.features.setup.runs import CLUSTER, SUBNETS, Run
+from tests.features.setup.ui.people_stage import PeopleStage
 from tests.hsm.approvers import approved
 from tests.journeys.missing_hsms import (
     ADMINS,
@@ -25,7 +26,6 @@ from tests.journeys.missing_hsms import (
     execute_as_admin,
     finished_at_aws,
 )
-from tests.ui.coordinator.setup.people_stage import PeopleStage
 from tests.ui.findings import rows, visible_text
 
 pytestmark = [pytest.mark.linux_only("coordinators need Linux"), pytest.mark.long]

@@ -6,22 +6,22 @@ from collections.abc import Iterator
 import pytest
 from PySide6.QtWidgets import QLabel
 
-from approver_gui.flows.evidence.report import REHEARSAL
-from approver_gui.flows.receipts import receipt_file
-from approver_gui.journal import JournalEvent
-from approver_gui.ui.approver.review.dialogs import RejectDialog
-from approver_gui.ui.coordinator.certificates.certificate_dialogs import (
+from approver_gui.features.certificates.ui.certificate_dialogs import (
     CreateRootDialog,
     PublishCrlDialog,
 )
-from tests.flows.executor.conftest import executor, make_executor  # noqa: F401
-from tests.flows.executor.harness import LABEL
+from approver_gui.features.evidence.report import REHEARSAL
+from approver_gui.flows.receipts import receipt_file
+from approver_gui.journal import JournalEvent
+from approver_gui.ui.approver.review.dialogs import RejectDialog
+from tests.features.certificates.ui.ca_operator import CaOperator, choose_key
+from tests.features.executor.conftest import executor, make_executor  # noqa: F401
+from tests.features.executor.harness import LABEL
 from tests.hsm.approvers import approved_sheet, key_of
 from tests.journeys.review_drivers import ApproverDriver, DriveTransfer
 from tests.journeys.window_user import Effort, WindowUser
 from tests.payloads.real_life import SUPPLIERS, payments
 from tests.ui.base_driver import drop_on
-from tests.ui.coordinator.certificates.ca_operator import CaOperator, choose_key
 from tests.ui.coordinator.executor_stage import ExecutorStage
 from tests.ui.findings import visible_text
 

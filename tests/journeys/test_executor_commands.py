@@ -17,15 +17,15 @@ from approver_gui.flows.cluster.roster_file import read_roster
 from approver_gui.hsm.executor_protocol import FORMAT
 from approver_gui.journal import JournalEvent
 from approver_gui.keys.algorithms import KeyKind
-from approver_gui.keys.roster import dump
+from approver_gui.keys.team.roster import dump
 from approver_gui.signing.checks import Verdict
 from approver_gui.verify import verify_receipt
 from tests.cli.codes import CLUSTER, DONE, REFUSED, USAGE
 from tests.cli.console import piped
 from tests.cli.request_steps import save_replies
 from tests.coins import wallet
+from tests.features.executor.harness import LABEL, OWNER, ExecutorHost, secrets_of
 from tests.flows.approving.payment_attempts import SALARIES, as_csv
-from tests.flows.executor.harness import LABEL, OWNER, ExecutorHost, secrets_of
 from tests.hsm.ssh_server import SshServer, why_no_ssh
 from tests.journeys.executor_client import (
     PAYMENT,

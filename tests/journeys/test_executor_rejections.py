@@ -7,11 +7,11 @@ import pytest
 
 from approver_gui.flows.cluster.roster_file import read_roster
 from approver_gui.journal import JournalEvent
-from approver_gui.keys.roster import dump
+from approver_gui.keys.team.roster import dump
 from tests.cli.codes import CLUSTER, DONE
 from tests.cli.request_steps import save_replies
+from tests.features.executor.harness import LABEL, secrets_of
 from tests.flows.ceremony.replies import rejection_of
-from tests.flows.executor.harness import LABEL, secrets_of
 from tests.hsm.approvers import key_of
 from tests.journeys.executor_client import ExecutorClient, execution_count, initialised_host
 

@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
+from approver_gui.features.setup.planning.store import PlanStore
 from approver_gui.flows.cluster.cluster_connection import Embedded
 from approver_gui.flows.cluster.cluster_identity import KnownClusters
-from approver_gui.flows.setup.planning.store import PlanStore
 from approver_gui.keys.signatures import verifies
 from tests.hsm.approvers import approved, approved_sheet
 from tests.journeys.manual_team import start_cli

@@ -18,7 +18,7 @@ import pytest
 
 from approver_gui.errors import RefusedError
 from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
-from approver_gui.keys.roster import Roster
+from approver_gui.keys.team.roster import Roster
 from tests.journeys.honest_life.payload_files import payroll_csv, write_text_file
 from tests.journeys.honest_life.team import ADMINS, USERS, Team
 from tests.keys.stand_ins import PASSPHRASE

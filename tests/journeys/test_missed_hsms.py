@@ -10,25 +10,25 @@ from functools import partial
 
 import pytest
 
-from approver_gui.cli.cluster.missed_hsms import record_gone
-from approver_gui.cluster.aws_answers import no_credentials
+from approver_gui.cli.coordinator.missed_hsms import record_gone
 from approver_gui.errors import (
     HsmOutcomeUnknownError,
     HsmRefusedError,
     JournalError,
     RefusedError,
 )
+from approver_gui.features.evidence.history import CeremonyIndex
+from approver_gui.features.setup.cluster.aws_answers import no_credentials
+from approver_gui.features.setup.config import UserConfig
+from approver_gui.features.setup.flow import open_setup
+from approver_gui.features.setup.login import Login
+from approver_gui.features.setup.planning.writer import open_plan
 from approver_gui.flows.ceremony.operations.admin import (
     ChangePasswordOperation,
     CreateUserOperation,
     DeleteUserOperation,
 )
 from approver_gui.flows.cluster.missed_hsms import SentUserChange, UserChangeKind
-from approver_gui.flows.evidence.history import CeremonyIndex
-from approver_gui.flows.setup.config import UserConfig
-from approver_gui.flows.setup.flow import open_setup
-from approver_gui.flows.setup.login import Login
-from approver_gui.flows.setup.planning.writer import open_plan
 from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.embedded.state import Fault, FaultKind
 from approver_gui.hsm.requests import ChangePassword, CreateUser, LogIn
@@ -41,6 +41,7 @@ from approver_gui.ui.coordinator.cluster.cluster_details import HsmGoneDialog, M
 from tests.cli.console import run_directly
 from tests.cli.plan_changes import finished_site, recorded_changes, site_with_lost_key
 from tests.cli.setup_site import PASSWORD
+from tests.features.setup.ui.people_stage import PeopleStage
 from tests.flows.cluster_harness import fail_after
 from tests.journeys.missing_hsms import (
     MISSED_HSM,
@@ -48,7 +49,6 @@ from tests.journeys.missing_hsms import (
     execute_as_admin,
     finished_at_aws,
 )
-from tests.ui.coordinator.setup.people_stage import PeopleStage
 
 pytestmark = [pytest.mark.linux_only("coordinators need Linux"), pytest.mark.long]
 

@@ -150,5 +150,8 @@ def test_application_opens_no_internet_socket_and_imports_no_network_module(tmp_
     modules = [set(json.loads(line)) for line in loaded.read_text().splitlines()]
     assert len(modules) == len(journey.steps)
     assert journey.unwanted & set.union(*modules) == set()
-    driver = {"ui.rehearsal", "ui.rehearsal.window_driver"}  # operates the window for this test
+    driver = {
+        "features.rehearsal.ui",
+        "features.rehearsal.ui.window_driver",
+    }  # operates the window for this test
     assert {*unlisted_modules(set.union(*modules))} <= driver

@@ -11,12 +11,12 @@ import pexpect
 import pytest
 from PySide6.QtWidgets import QDialog
 
+from approver_gui.features.setup.running import stops
 from approver_gui.flows.people.policy import PolicyEditor, WantedPolicy
-from approver_gui.flows.setup.running import stops
 from approver_gui.tokens import codec
 from approver_gui.tokens.voters import Policy
+from tests.features.setup.runs import USER3, Run
 from tests.flows.ceremony.replies import acceptance_of
-from tests.flows.setup.runs import USER3, Run
 from tests.keys.stand_ins import PASSPHRASE
 from tests.team.computers.desks import Office
 

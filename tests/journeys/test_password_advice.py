@@ -6,10 +6,10 @@ from contextlib import closing
 
 import pytest
 
-from approver_gui.flows.setup.running import stops
+from approver_gui.features.setup.running import stops
+from tests.features.setup.ui.scenes import every_setup
+from tests.features.setup.ui.stage import SetupStage
 from tests.journeys.restored_site import RestoredSite
-from tests.ui.coordinator.setup.scenes import every_setup
-from tests.ui.coordinator.setup.stage import SetupStage
 from tests.ui.findings import visible_text
 
 pytestmark = [pytest.mark.linux_only("coordinators need Linux"), pytest.mark.long]

@@ -13,8 +13,8 @@ from pathlib import Path
 import pytest
 
 from approver_gui import settings
+from approver_gui.features.setup.flow import authority_manager
 from approver_gui.flows.merging.input_files import read_inputs, select_files
-from approver_gui.flows.setup.flow import authority_manager
 from approver_gui.journal import JournalEvent
 from tests.cli.codes import DONE
 from tests.cli.console import Console

@@ -14,8 +14,8 @@ from pathlib import Path
 import pytest
 
 from approver_gui import settings
+from approver_gui.features.setup.planning.writer import open_plan
 from approver_gui.flows.approving.profiles.history_log import HistoryLog
-from approver_gui.flows.setup.planning.writer import open_plan
 from approver_gui.journal import JournalEvent
 from tests.cli.codes import DONE, REFUSED
 from tests.cli.console import Console

@@ -9,9 +9,9 @@ from pathlib import Path
 
 import pytest
 
-from approver_gui.flows.setup.flow import open_setup
-from approver_gui.flows.setup.login import Login
-from approver_gui.flows.setup.planning.writer import open_plan
+from approver_gui.features.setup.flow import open_setup
+from approver_gui.features.setup.login import Login
+from approver_gui.features.setup.planning.writer import open_plan
 from approver_gui.hsm.types import Role
 from approver_gui.journal import JournalEvent
 from approver_gui.signing.messages import Secret

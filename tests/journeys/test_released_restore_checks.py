@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from approver_gui.flows.setup.people.change import pending_change
+from approver_gui.features.setup.people.change import pending_change
 from approver_gui.journal import JournalEvent
 from tests.cli.codes import DONE
 from tests.cli.console import Console

@@ -14,13 +14,13 @@ from pathlib import Path
 
 import pytest
 
+from approver_gui.features.setup.planning.writer import open_plan
 from approver_gui.flows.backup.key_coverage import KeyCoverage
 from approver_gui.flows.backup.status import BackupConfig
 from approver_gui.flows.cluster.known_keys import KnownKeysStore
 from approver_gui.flows.cluster.roster_file import PolicyMemory
-from approver_gui.flows.setup.planning.writer import open_plan
 from approver_gui.journal import Journal, JournalEvent
-from approver_gui.keys.roster import parse as parse_roster
+from approver_gui.keys.team.roster import parse as parse_roster
 from approver_gui.tokens.operation_file import parse_operation
 from tests.cli.codes import DONE
 from tests.cli.console import Console

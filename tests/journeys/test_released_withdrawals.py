@@ -15,7 +15,7 @@ from pathlib import Path
 
 import pytest
 
-from approver_gui.flows.setup import config
+from approver_gui.features.setup import config
 from approver_gui.ui.coordinator.controller import SETUP
 from tests.cli.codes import DONE, REFUSED
 from tests.cli.console import CommandResult, Console

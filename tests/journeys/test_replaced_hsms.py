@@ -7,7 +7,7 @@ import pytest
 
 from approver_gui.tokens.sheet import SheetCluster
 from tests.cli.codes import DONE, REFUSED
-from tests.flows.executor.harness import CLUSTER_NAME, USERS, ExecutorHost
+from tests.features.executor.harness import CLUSTER_NAME, USERS, ExecutorHost
 from tests.journeys.executor_client import ExecutorClient
 
 EARLIER = SheetCluster(CLUSTER_NAME, "cluster-here-0123456789ab", ("OLD-1", "OLD-2"))

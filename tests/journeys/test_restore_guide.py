@@ -8,9 +8,9 @@ import pytest
 from PySide6.QtWidgets import QApplication, QLineEdit, QPlainTextEdit, QPushButton
 
 from approver_gui.errors import HsmUnreachableError
+from approver_gui.features.setup.planning.store import PlanStore
+from approver_gui.features.setup.planning.writer import open_plan
 from approver_gui.flows.cluster.cluster_connection import to_text
-from approver_gui.flows.setup.planning.store import PlanStore
-from approver_gui.flows.setup.planning.writer import open_plan
 from approver_gui.hsm.requests import DescribeHsms
 from approver_gui.journal import JournalEvent
 from approver_gui.settings import Settings, save

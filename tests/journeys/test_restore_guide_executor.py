@@ -15,7 +15,7 @@ from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 from PySide6.QtWidgets import QPushButton, QRadioButton
 
 from approver_gui.dependencies import open_hsm
-from approver_gui.flows.setup.running import stops
+from approver_gui.features.setup.running import stops
 from approver_gui.journal import JournalEvent, examine
 from approver_gui.settings import AppFolders
 from approver_gui.ui.coordinator.controller import CEREMONY

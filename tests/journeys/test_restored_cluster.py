@@ -10,13 +10,13 @@ from datetime import timedelta
 import pytest
 
 from approver_gui.errors import RefusedError
+from approver_gui.features.setup.flow import open_setup
+from approver_gui.features.setup.planning.writer import open_plan
 from approver_gui.flows.ceremony.operations.admin import DeleteUserOperation
 from approver_gui.flows.ceremony.operations.consequences import with_override
 from approver_gui.flows.ceremony.reviews.requests import ReviewRequests
 from approver_gui.flows.ceremony.reviews.store import RequestStore
 from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
-from approver_gui.flows.setup.flow import open_setup
-from approver_gui.flows.setup.planning.writer import open_plan
 from approver_gui.hsm.types import Role
 from approver_gui.journal import JournalEvent
 from approver_gui.signing.messages import Secret

@@ -6,15 +6,15 @@ from pathlib import Path
 
 import pytest
 
+from approver_gui.features.setup.planning.store import PlanStore
 from approver_gui.flows.ceremony.record import index_of
 from approver_gui.flows.cluster.cluster_identity import KnownClusters
-from approver_gui.flows.setup.planning.store import PlanStore
 from approver_gui.journal import JournalEvent
 from approver_gui.settings import AppFolders
 from tests.cli.codes import CLUSTER, DONE, REFUSED
 from tests.cli.console import piped
+from tests.features.executor.harness import USERS
 from tests.flows.backup.homes import RecordsHome
-from tests.flows.executor.harness import USERS
 from tests.journeys.executor_client import ExecutorClient, initialised_host, refused_checks
 from tests.journeys.released_homes import DAY_AFTER_0_3, extract_and_relocate
 from tests.journeys.released_site import OWNERS_PASSWORD, ReleasedSite, execute_again

@@ -10,15 +10,15 @@ from pathlib import Path
 
 import pytest
 
-from approver_gui.cluster.authority import Subject
-from approver_gui.flows.setup.flow import authority_manager
+from approver_gui.features.setup.cluster.authority import Subject
+from approver_gui.features.setup.flow import authority_manager
 from approver_gui.keys.store import Protection
 from approver_gui.signing.messages import Secret
 from approver_gui.tokens.voters import Policy
-from tests.cluster.aws_stand_in import CLUSTER
-from tests.cluster.conftest import isolate_aws_environment  # noqa: F401
+from tests.features.setup.cluster.aws_stand_in import CLUSTER
+from tests.features.setup.cluster.conftest import isolate_aws_environment  # noqa: F401
+from tests.features.setup.harness import SetupHarness
 from tests.flows.cluster_harness import password_of
-from tests.flows.setup.harness import SetupHarness
 from tests.journeys.setup_computers import CoordinatorComputer
 from tests.journeys.setup_driver import CA, SetupJourney
 from tests.journeys.simulated_aws import SUBNETS

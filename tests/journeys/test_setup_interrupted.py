@@ -9,7 +9,7 @@ import pytest
 from PySide6.QtWidgets import QApplication, QLineEdit
 
 from approver_gui.hsm.embedded.cluster import Cluster
-from tests.cluster.conftest import isolate_aws_environment  # noqa: F401
+from tests.features.setup.cluster.conftest import isolate_aws_environment  # noqa: F401
 from tests.journeys.setup_driver import FINISHED, PAUSED, USERS
 
 CHANGES = {

@@ -3,7 +3,7 @@
 
 import pytest
 
-from approver_gui.flows.approving.key_management import GivenKey, KeyBackupFile
+from approver_gui.flows.approving.own_keys.key_management import GivenKey, KeyBackupFile
 from approver_gui.ui.approver.review.dialogs import RejectDialog
 from tests.builders import a_login_token
 from tests.flows.harness import pem_of

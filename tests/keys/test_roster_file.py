@@ -10,7 +10,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from approver_gui.errors import KeyStoreError
-from approver_gui.keys.roster import (
+from approver_gui.keys.team.roster import (
     MAX_FILE_BYTES,
     MAX_USERS,
     KeyUsers,

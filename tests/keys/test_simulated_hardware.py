@@ -7,8 +7,9 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from cryptography import x509
 
-from approver_gui.cluster import certificates as cluster_certificates
-from approver_gui.cluster.chains import check_certificates
+from approver_gui.cluster.port import RootOwner
+from approver_gui.features.setup.cluster import certificates as cluster_certificates
+from approver_gui.features.setup.cluster.chains import check_certificates
 from approver_gui.keys import simulated_hardware
 from approver_gui.keys.certifying import is_same_certificate
 from approver_gui.keys.simulated_hardware import HsmCertificates
@@ -83,8 +84,8 @@ def test_certificate_checks_warn_only_about_unconfirmed_roots(created):
     }
     whole = cluster_certificates.ClusterCertificates(**asdict(created))
     roots = {
-        cluster_certificates.RootOwner.AWS: created.aws_root,
-        cluster_certificates.RootOwner.MANUFACTURER: created.manufacturer_root,
+        RootOwner.AWS: created.aws_root,
+        RootOwner.MANUFACTURER: created.manufacturer_root,
     }
     compared = {root: cluster_certificates.fingerprint(pem) for root, pem in roots.items()}
     for roots, warnings in ((compared, set()), ({}, {"C4"})):

@@ -7,7 +7,13 @@ from cryptography import x509
 from approver_gui.keys.certifying import find_extension
 from approver_gui.keys.x509_files import Crl, Csr, X509Certificate
 from approver_gui.parsing.der import children
-from tests.cluster.certificate_builders import element, extension, is_ca, oid, pem
+from tests.features.setup.cluster.certificate_builders import (
+    element,
+    extension,
+    is_ca,
+    oid,
+    pem,
+)
 from tests.keys.x509_builders import KINDS, common_name, sequence, signed_der, signer_of
 
 LATIN_1_NAME = common_name(b"M\xfcller", 0x14)

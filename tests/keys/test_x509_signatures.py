@@ -5,13 +5,13 @@ from itertools import count
 
 import pytest
 
+from approver_gui.features.certificates.pki.orders import read_holder
 from approver_gui.keys.certifying import is_issued_by, was_issued_by
 from approver_gui.keys.x509_files import NOT_UNDERSTOOD, Crl, Csr, X509Certificate
 from approver_gui.parsing.der import children, header_size
 from approver_gui.parsing.text import ParseError
-from approver_gui.pki.orders import read_holder
 from approver_gui.pki.record import is_from
-from tests.cluster.certificate_builders import NULL, element, extension, oid
+from tests.features.setup.cluster.certificate_builders import NULL, element, extension, oid
 from tests.keys.x509_builders import (
     KINDS,
     PSS,

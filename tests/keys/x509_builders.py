@@ -11,7 +11,7 @@ from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
 from approver_gui.keys.x509_files import Crl, Csr, X509Certificate
 from approver_gui.parsing.der import children
-from tests.cluster.certificate_builders import NULL, element, integer, oid
+from tests.features.setup.cluster.certificate_builders import NULL, element, integer, oid
 
 KINDS = (X509Certificate, Crl, Csr)
 SHA256 = "608648016503040201"

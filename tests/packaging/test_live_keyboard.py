@@ -26,7 +26,7 @@ from approver_gui.ui.approver.keys.dialogs import DriveDialog, NewKeyDialog, New
 from approver_gui.ui.approver.review.dialogs import ApproveDialog
 from approver_gui.ui.backup.dialogs import RecordsBackupDialog
 from approver_gui.ui.controls.dialogs import TaskDialog
-from approver_gui.ui.controls.recovery_code import RecoveryCodeField
+from approver_gui.ui.controls.passwords.recovery_code import RecoveryCodeField
 from tests.flows.approving.operation import a_sheet, key_token, write_token
 from tests.keys.stand_ins import FAST_ARGON2
 from tests.ui.conftest import _apply_theme, keyless_stage  # noqa: F401

@@ -41,7 +41,7 @@ def test_every_file_on_a_tokens_way_is_a_target():
 def test_every_target_and_its_tests_exist():
     nearest = nearest_tests(ROOT)
     assert (
-        "tests/flows/evidence/test_receipt.py"
+        "tests/flows/receipts/test_receipt.py"
         in nearest["approver_gui/flows/receipts/receipt.py"]
     )
     for source, files in nearest.items():

@@ -12,11 +12,11 @@ from unicodedata import normalize
 import pytest
 
 from approver_gui.errors import KeyStoreError, OtherFileError, TokenFileError
-from approver_gui.flows.evidence.report import Report
-from approver_gui.flows.evidence.report_html import report_html
-from approver_gui.keys.roster import RosterError
-from approver_gui.keys.roster import parse as parse_roster
+from approver_gui.features.evidence.report import Report
+from approver_gui.features.evidence.report_html import report_html
 from approver_gui.keys.sealed import read_backup
+from approver_gui.keys.team.roster import RosterError
+from approver_gui.keys.team.roster import parse as parse_roster
 from approver_gui.parsing.file_types import FileKind, fitting, identify_file, nearest
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import say

@@ -14,7 +14,7 @@ from approver_gui.flows.exchange.places import ReplyPlaces
 from approver_gui.flows.exchange.rejection_reader import RejectionReader
 from approver_gui.flows.merging.input_files import MAX_FILES, InputFile, InputKind, read_inputs
 from approver_gui.flows.receipts import receipt_file
-from approver_gui.keys import roster
+from approver_gui.keys.team import roster
 from approver_gui.tokens import codec, operation_file
 from approver_gui.tokens.documents import (
     EnvelopeKind,
@@ -25,8 +25,8 @@ from approver_gui.tokens.documents import (
 from approver_gui.tokens.file_matching import matching_token
 from tests.builders import a_file, a_service_token
 from tests.flows.cluster_harness import a_roster
-from tests.flows.evidence.receipt_builders import a_receipt, a_rejected_request, a_rejection
 from tests.flows.people.rosters import EMPTY_POLICY, with_policy_step
+from tests.flows.receipts.receipt_builders import a_receipt, a_rejected_request, a_rejection
 from tests.tokens.policies import a_policy_token, terms
 
 TOKEN = a_service_token()

@@ -12,8 +12,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from approver_gui.errors import TokenFileError
-from approver_gui.keys.roster import RosterUser
-from approver_gui.keys.signers import signature_of, votes
+from approver_gui.keys.team.roster import RosterUser
+from approver_gui.keys.team.signers import signature_of, votes
 from approver_gui.tokens import sheet
 from approver_gui.tokens.operation_file import dump, encoding, is_sheet, new, parse_operation
 from tests.flows.approving.operation import a_sheet, key_token

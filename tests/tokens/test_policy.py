@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from approver_gui.errors import TokenFileError
-from approver_gui.keys.signers import signature_of
+from approver_gui.keys.team.signers import signature_of
 from approver_gui.tokens import codec, operation_file, policy
 from approver_gui.tokens.approval_count import count
 from approver_gui.tokens.codec import digests

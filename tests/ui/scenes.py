@@ -10,7 +10,9 @@ from PySide6.QtWidgets import QApplication, QDialog, QWidget
 from pytestqt.qtbot import QtBot
 
 from approver_gui.airgap import Airgap
-from approver_gui.flows.approving.key_management import FirstSteps
+from approver_gui.features.practice.ui.app import PracticeWindows
+from approver_gui.features.practice.ui.guide import PracticeEndDialog
+from approver_gui.flows.approving.own_keys.key_management import FirstSteps
 from approver_gui.flows.approving.replies import signed_rejection
 from approver_gui.flows.exchange.withdrawals import dump_notice
 from approver_gui.flows.receipts.receipt_file import dump
@@ -37,13 +39,12 @@ from approver_gui.ui.controls.batch_words import FileWordsDialog
 from approver_gui.ui.controls.qr_codes import RejectionCodeDialog, WholeScreen, encode_grid
 from approver_gui.ui.help.window import AboutDialog, HelpWindow
 from approver_gui.ui.journal.page import ArchiveJournalDialog, SealDialog
-from approver_gui.ui.practice.app import PracticeWindows
-from approver_gui.ui.practice.guide import PracticeEndDialog
 from approver_gui.ui.shell.settings_dialog import SettingsDialog
 from tests.builders import a_login_token, a_registration_token, a_service_token, an_approval
+from tests.features.practice.ui.learner import Learner
 from tests.flows.approving.operation import SALARIES, write_payload, write_token
 from tests.flows.approving.receipts import a_receipt, write_request
-from tests.flows.evidence.receipt_builders import a_rejection
+from tests.flows.receipts.receipt_builders import a_rejection
 from tests.hsm.approvers import key_of, public_pem
 from tests.keys.stand_ins import PASSPHRASE
 from tests.payloads.payments.accounts import numbered_iban
@@ -57,7 +58,6 @@ from tests.ui.approver.requests import (
     sign_batch,
 )
 from tests.ui.base_driver import BaseDriver, type_twice
-from tests.ui.practice.learner import Learner
 from tests.ui.stage import Stage, key_dialogs
 
 Scene = tuple[str, QWidget]

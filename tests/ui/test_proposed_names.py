@@ -5,12 +5,12 @@ import pytest
 from PySide6.QtWidgets import QFileDialog
 
 from approver_gui.cli.coordinator.operation_options import request_files
+from approver_gui.features.setup.authority_management import backup_certificate_path
 from approver_gui.flows.approving.replies import unused_reply_path
 from approver_gui.flows.ceremony.reply_delivery import is_damaged_reply
 from approver_gui.flows.ceremony.sheets import place_for
-from approver_gui.flows.setup.authority_management import backup_certificate_path
 from approver_gui.flows.user_files import free_name
-from approver_gui.keys.loose_signatures import name_in
+from approver_gui.keys.team.loose_signatures import name_in
 from approver_gui.ui.controls.dialogs import ask_new_file
 
 

@@ -58,8 +58,8 @@ def test_batch_shows_the_whole_stop_of_a_late_file(german, approver):
 
 @pytest.mark.linux_only("the coordinator requires Linux")
 def test_certificate_list_shortens_the_name_before_the_status(german, show):
-    from approver_gui.flows.certificates.root_ca import IssuedRow
-    from approver_gui.ui.coordinator.certificates.certificate_view import CertificateList
+    from approver_gui.features.certificates.root_ca import IssuedRow
+    from approver_gui.features.certificates.ui.certificate_view import CertificateList
 
     day = datetime(2030, 1, 1, tzinfo=UTC)
     status = say("Not valid until {time}").format(time=day)

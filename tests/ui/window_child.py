@@ -12,13 +12,13 @@ from PySide6.QtCore import QTimer
 from PySide6.QtWidgets import QApplication
 
 from approver_gui.airgap import Airgap
+from approver_gui.features.rehearsal.ui.window_driver import WindowDriver
 from approver_gui.flows.approving.flow import TokenOpened
 from approver_gui.journal import Journal
 from approver_gui.keys.store import KeyStore
 from approver_gui.settings import AppFolders, LoadResult, Settings
 from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.approver.window import ApproverController, MainWindow
-from approver_gui.ui.rehearsal.window_driver import WindowDriver
 from approver_gui.ui.shell.app import run
 from tests.keys.stand_ins import FAST_ARGON2, Clock, raise_no_keyring
 

@@ -31,8 +31,8 @@ from approver_gui.flows.approving.code_exchange import (
     signed_files,
     sort_scans,
 )
-from approver_gui.flows.approving.folder_search import collect_related_files
-from approver_gui.flows.approving.related_files import AttachedSheet
+from approver_gui.flows.approving.files.folder_search import collect_related_files
+from approver_gui.flows.approving.files.related_files import AttachedSheet
 from approver_gui.flows.exchange.nearby_files import sheet_path_for
 from approver_gui.flows.user_files import read_file, write_file
 from approver_gui.qr import parcel

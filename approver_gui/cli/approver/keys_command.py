@@ -13,8 +13,8 @@ from approver_gui.cli.exit_codes import ExitCode
 from approver_gui.cli.rows import digest_rows, show_rows
 from approver_gui.cli.terminal import Terminal
 from approver_gui.errors import KeyStoreError
-from approver_gui.flows.approving import key_management
-from approver_gui.flows.approving.custody import KeyCustody, LastBackup
+from approver_gui.flows.approving.own_keys import key_management
+from approver_gui.flows.approving.own_keys.custody import KeyCustody, LastBackup
 from approver_gui.flows.approving.signer import searched_message
 from approver_gui.keys.cards.inserted import Card, CardKey
 from approver_gui.keys.cards.smart_cards import SmartCardKey

@@ -16,7 +16,6 @@ from approver_gui.cli.rows import finding_fields, show_rows
 from approver_gui.cli.terminal import Terminal
 from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony import batch
-from approver_gui.flows.ceremony.late_rejections import LateRejection, late_status
 from approver_gui.flows.ceremony.model import (
     Ceremony,
     Collecting,
@@ -37,6 +36,7 @@ from approver_gui.flows.ceremony.operations.changed_files import (
 from approver_gui.flows.ceremony.operations.kinds import SignPayload
 from approver_gui.flows.ceremony.operations.signatures import OutputForm, artefact_name
 from approver_gui.flows.ceremony.rejections import objections
+from approver_gui.flows.ceremony.rejections.late_rejections import LateRejection, late_status
 from approver_gui.flows.ceremony.sheets import CopiedToken, excused_message
 from approver_gui.flows.cluster.missed_hsms import without_advice
 from approver_gui.flows.exchange.nearby_files import sheet_path_for

@@ -3,7 +3,7 @@
 
 To add a profile setting, edit ``KeyProfile`` in ``profiles.store`` (as an optional stored
 field), ``ProfileChange`` in ``profiles.options``, ``_profile_facts`` in ``profiles.editing``,
-and the check that uses it. Then add its label in ``flows/evidence/journal_terms.py``, its
+and the check that uses it. Then add its label in ``flows/journal_terms.py``, its
 option and ``--unset`` choice in ``cli/command_table.py`` and
 ``cli/approver/profile_command.py``, its field in ``KeyProfileDialog``, and its line in
 ``commands.md``.

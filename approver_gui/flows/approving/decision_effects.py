@@ -15,11 +15,11 @@ from datetime import datetime
 from approver_gui.errors import FileAccessError, JournalError
 from approver_gui.flows.approving.checks.reviews import retract
 from approver_gui.flows.approving.checks.token_opened import TokenOpened
+from approver_gui.flows.approving.files.related_files import RelatedFiles
+from approver_gui.flows.approving.files.stored_payloads import ReviewedPayloads
 from approver_gui.flows.approving.profiles.earlier_payloads import EarlierPayloads
 from approver_gui.flows.approving.record import AcceptedRequest, records_of
-from approver_gui.flows.approving.related_files import RelatedFiles
 from approver_gui.flows.approving.replies import ReplyStore
-from approver_gui.flows.approving.stored_payloads import ReviewedPayloads
 from approver_gui.journal import Entry, Fact, Journal, JournalEvent
 from approver_gui.text import Sentence, say
 

@@ -10,7 +10,7 @@ from approver_gui.flows.approving.draft_checks import (
     count_new_revocations,
     new_revocations,
 )
-from approver_gui.flows.approving.related_files import AttachedSheet
+from approver_gui.flows.approving.files.related_files import AttachedSheet
 from approver_gui.payloads.preview import (
     CertificateFacts,
     CrlFacts,

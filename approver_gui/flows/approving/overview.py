@@ -12,7 +12,7 @@ from approver_gui.flows.approving.draft_titles import (
     is_named_after_title,
     payload_title,
 )
-from approver_gui.flows.approving.related_files import AttachedSheet
+from approver_gui.flows.approving.files.related_files import AttachedSheet
 from approver_gui.payloads.display import CONTENT_NOT_SHOWN, grouped_account
 from approver_gui.payloads.generic.plain_text import TEXT_SUMMARY
 from approver_gui.payloads.payments import amounts

@@ -11,7 +11,7 @@ that is recognised ever removes one.
 
 __lazy_modules__ = [
     "approver_gui.flows.approving.checks.reviews",
-    "approver_gui.flows.approving.folder_search",
+    "approver_gui.flows.approving.files.folder_search",
     "approver_gui.flows.exchange.nearby_files",
 ]
 
@@ -24,10 +24,10 @@ from typing import TYPE_CHECKING, cast
 
 from approver_gui.errors import KeyStoreError
 from approver_gui.flows.approving.checks.reviews import rejected_facts, retract, scope_of
-from approver_gui.flows.approving.folder_search import rejected_operation
+from approver_gui.flows.approving.files.folder_search import rejected_operation
+from approver_gui.flows.approving.files.related_files import RelatedFiles
 from approver_gui.flows.approving.profiles.earlier_payloads import EarlierPayloads
 from approver_gui.flows.approving.record import OperationRecords, records_of
-from approver_gui.flows.approving.related_files import RelatedFiles
 from approver_gui.flows.exchange.listing import list_folder
 from approver_gui.flows.exchange.nearby_files import documents, examined, related_files
 from approver_gui.flows.exchange.operation_names import drive_folder, labelled_id

@@ -8,7 +8,11 @@ before the stored reply, and deleted as soon as the history is up to date.
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from approver_gui.flows.approving.related_files import AttachedSheet, RelatedFiles, preview_for
+from approver_gui.flows.approving.files.related_files import (
+    AttachedSheet,
+    RelatedFiles,
+    preview_for,
+)
 from approver_gui.parsing import records
 from approver_gui.payloads.preview import MAX_DRAWN_BYTES, PayloadPreview
 from approver_gui.tokens import codec, operation_file

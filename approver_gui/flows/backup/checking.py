@@ -8,7 +8,7 @@ from datetime import datetime
 from pathlib import Path
 
 from approver_gui.errors import ApproverError, FileAccessError, KeyStoreError
-from approver_gui.flows.approving.key_management import KeyBackupFile, inspect_backup
+from approver_gui.flows.approving.own_keys.key_management import KeyBackupFile, inspect_backup
 from approver_gui.flows.backup import archive, with_keys
 from approver_gui.flows.backup.key_coverage import KeyCoverage
 from approver_gui.flows.backup.restoring import count_decisions

@@ -13,13 +13,13 @@ from functools import partial
 from pathlib import Path, PureWindowsPath
 
 from approver_gui.errors import FileAccessError, JournalError, KeyStoreError
-from approver_gui.flows.approving.custody import (
+from approver_gui.flows.approving.own_keys.custody import (
     APPROVAL_KEYS,
     INTERRUPTED_CHANGE,
     RecordedBackup,
     recorded_backups,
 )
-from approver_gui.flows.approving.key_management import KeyBackupFile, KeyManager
+from approver_gui.flows.approving.own_keys.key_management import KeyBackupFile, KeyManager
 from approver_gui.flows.backup.creating import is_backup_folder_available
 from approver_gui.flows.backup.status import BackupConfig
 from approver_gui.flows.backup.with_keys import BackupFolder, find_backups

@@ -43,8 +43,8 @@ from approver_gui.journal import (
 from approver_gui.journal.entry import entry_of
 from approver_gui.journal.verifier import blocks_of, reading
 from approver_gui.journal.writer import unfinished_restore
-from approver_gui.keys import roster
 from approver_gui.keys.records_cipher import code_id
+from approver_gui.keys.team import roster
 from approver_gui.settings import AppFolders
 from approver_gui.signing.files import replace_file
 from approver_gui.system import IS_WINDOWS

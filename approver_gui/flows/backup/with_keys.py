@@ -20,8 +20,12 @@ from approver_gui.errors import (
     WrongPassphraseError,
 )
 from approver_gui.flows import user_files
-from approver_gui.flows.approving.custody import backup_digest, journalled_task, proposed_name
-from approver_gui.flows.approving.key_management import (
+from approver_gui.flows.approving.own_keys.custody import (
+    backup_digest,
+    journalled_task,
+    proposed_name,
+)
+from approver_gui.flows.approving.own_keys.key_management import (
     MAX_KEY_FILE_BYTES,
     KeyBackupFile,
     KeyManager,

@@ -14,7 +14,7 @@ from hashlib import sha256
 
 from approver_gui.flows.ceremony.model import Ceremony
 from approver_gui.flows.exchange.parsed_files import ParsedFile
-from approver_gui.keys.loose_signatures import (
+from approver_gui.keys.team.loose_signatures import (
     LooseSignature,
     approval_of,
     hex_signature,
@@ -23,7 +23,7 @@ from approver_gui.keys.loose_signatures import (
     signer_of,
     wrong_size,
 )
-from approver_gui.keys.roster import Roster
+from approver_gui.keys.team.roster import Roster
 from approver_gui.parsing.pem import blocks
 from approver_gui.parsing.text import ParseError, decode_text
 from approver_gui.signing.token_file import DIGEST_BYTES, SIGNATURE_BYTES, ServiceToken

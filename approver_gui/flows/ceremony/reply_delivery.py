@@ -52,8 +52,12 @@ from approver_gui.flows.exchange.parsed_files import (
 )
 from approver_gui.flows.exchange.reply_checks import signature_damage
 from approver_gui.journal import JournalEvent
-from approver_gui.keys.roster import Roster
-from approver_gui.keys.signers import attributed_to_signer, unverified_cause, unverified_message
+from approver_gui.keys.team.roster import Roster
+from approver_gui.keys.team.signers import (
+    attributed_to_signer,
+    unverified_cause,
+    unverified_message,
+)
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.token_file import ServiceToken
 from approver_gui.text import Sentence, joined, say

@@ -8,7 +8,7 @@ from collections.abc import Collection
 from dataclasses import replace
 
 from approver_gui.hsm.types import Role
-from approver_gui.keys.roster import Roster, RosterUser
+from approver_gui.keys.team.roster import Roster, RosterUser
 from approver_gui.text import say
 
 COORDINATORS = "Coordinators"  # Rosters store it, so it is not translated.

@@ -17,8 +17,6 @@ from contextlib import contextmanager
 from datetime import datetime
 from pathlib import Path
 
-from approver_gui.cluster.aws_answers import no_such_kind
-from approver_gui.cluster.certificates import RootOwner
 from approver_gui.cluster.port import (
     AwsClusterState,
     CertificateRole,
@@ -26,6 +24,8 @@ from approver_gui.cluster.port import (
     ControlPlaneRefusal,
     HsmDescription,
     NewCluster,
+    RootOwner,
+    no_such_kind,
 )
 from approver_gui.errors import (
     FileAccessError,

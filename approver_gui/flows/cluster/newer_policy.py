@@ -14,7 +14,7 @@ from approver_gui.flows.exchange.rejection_reader import ROSTER_ENDING, ListedFi
 from approver_gui.flows.gate.names import rejection_name
 from approver_gui.flows.gate.objections import Kind, Objection
 from approver_gui.flows.user_files import read_file
-from approver_gui.keys.roster import MAX_FILE_BYTES, Roster, parse, present_terms
+from approver_gui.keys.team.roster import MAX_FILE_BYTES, Roster, parse, present_terms
 from approver_gui.signing.messages import ApproverError, RefusedError
 from approver_gui.text import Sentence, joined, say
 from approver_gui.tokens.policy import differences

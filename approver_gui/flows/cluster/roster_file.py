@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Reading, reviewing and atomically saving the coordinator's roster file.
 
-1. A user's new key is saved only if the user was confirmed by name (see ``keys.roster``).
+1. A user's new key is saved only if the user was confirmed by name (see ``keys.team.roster``).
 
 2. A file that has changed since it was read is not overwritten.
 
@@ -50,8 +50,8 @@ from approver_gui.flows.cluster.roster_errors import ForkedPolicyError, MissingR
 from approver_gui.flows.user_files import changing, read_file, write_and_record, writing
 from approver_gui.journal import Entry, Fact, Journal, JournalEvent
 from approver_gui.keys.pem import MAX_PEM_BYTES, parse_public_pem
-from approver_gui.keys.policy import PolicyStep, fault_of, votes
-from approver_gui.keys.roster import (
+from approver_gui.keys.team.policy import PolicyStep, fault_of, votes
+from approver_gui.keys.team.roster import (
     MAX_FILE_BYTES,
     Changes,
     Roster,

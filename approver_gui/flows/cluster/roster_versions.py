@@ -13,7 +13,7 @@ from approver_gui.flows.cluster.history import cluster_history
 from approver_gui.flows.cluster.roster_file import earlier_rosters_folder
 from approver_gui.flows.user_files import read_file
 from approver_gui.journal import Journal, JournalEvent
-from approver_gui.keys.roster import MAX_FILE_BYTES, Roster, RosterError, parse
+from approver_gui.keys.team.roster import MAX_FILE_BYTES, Roster, RosterError, parse
 
 _CHANGES = JournalEvent.ROSTER_CHANGED, JournalEvent.ROSTER_IMPORTED
 

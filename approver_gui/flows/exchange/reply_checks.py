@@ -19,9 +19,9 @@ from approver_gui.flows.exchange.parsed_files import (
     ParsedFile,
     Unreadable,
 )
-from approver_gui.keys.loose_signatures import hex_signature, read_signatures, wrong_size
-from approver_gui.keys.roster import RosterUser
-from approver_gui.keys.signers import (
+from approver_gui.keys.team.loose_signatures import hex_signature, read_signatures, wrong_size
+from approver_gui.keys.team.roster import RosterUser
+from approver_gui.keys.team.signers import (
     attributed_to_signer,
     unverified_cause,
     unverified_message,

@@ -23,7 +23,7 @@ from approver_gui.flows.cluster.coordinators import COORDINATORS
 from approver_gui.flows.cluster.history import find_entries, user_changes, user_in
 from approver_gui.flows.cluster.restores import find_restores
 from approver_gui.journal import Entry, Journal, JournalEvent, Task, TaskOutcome, task_event
-from approver_gui.keys.roster import Roster, RosterUser, changes
+from approver_gui.keys.team.roster import Roster, RosterUser, changes
 from approver_gui.signing.rsa_key import PublicKey
 from approver_gui.text import Sentence, first_words, joined, say
 

@@ -13,8 +13,8 @@ from pathlib import Path
 from approver_gui.flows.ceremony.sheets import place_for
 from approver_gui.flows.user_files import write_file
 from approver_gui.journal import Entry, Fact
-from approver_gui.keys.loose_signatures import read_signatures
-from approver_gui.keys.policy import signing_keys
+from approver_gui.keys.team.loose_signatures import read_signatures
+from approver_gui.keys.team.policy import signing_keys
 from approver_gui.signing import rsa_key
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, say, verbatim

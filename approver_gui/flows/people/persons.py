@@ -4,7 +4,7 @@
 from collections.abc import Iterator
 
 from approver_gui.errors import RefusedError
-from approver_gui.keys.roster import Roster, RosterUser, present_terms
+from approver_gui.keys.team.roster import Roster, RosterUser, present_terms
 from approver_gui.text import Sentence, say
 
 

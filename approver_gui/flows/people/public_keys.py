@@ -12,9 +12,9 @@ from approver_gui.flows.people.held_keys import held_key_error
 from approver_gui.flows.people.roster import RosterReview, compare_rosters, shown
 from approver_gui.flows.user_files import read_file
 from approver_gui.journal import Journal
-from approver_gui.keys.loose_signatures import name_in
 from approver_gui.keys.pem import MAX_PEM_BYTES, parse_public_pem
-from approver_gui.keys.roster import MAX_FILE_BYTES, Roster, RosterUser, parse
+from approver_gui.keys.team.loose_signatures import name_in
+from approver_gui.keys.team.roster import MAX_FILE_BYTES, Roster, RosterUser, parse
 from approver_gui.parsing.file_types import FileKind, identify_file
 from approver_gui.signing.rsa_key import PublicKey
 from approver_gui.text import Sentence, joined, say

@@ -35,8 +35,15 @@ from approver_gui.flows.people.persons import require_assignable
 from approver_gui.flows.people.policy import PolicyEditor, policy_request, policy_warnings
 from approver_gui.flows.user_files import read_file
 from approver_gui.keys.pem import MAX_PEM_BYTES, parse_public_pem
-from approver_gui.keys.quorum import Team, adoption_warnings
-from approver_gui.keys.roster import MAX_FILE_BYTES, Changes, Roster, RosterUser, changes, parse
+from approver_gui.keys.team.quorum import Team, adoption_warnings
+from approver_gui.keys.team.roster import (
+    MAX_FILE_BYTES,
+    Changes,
+    Roster,
+    RosterUser,
+    changes,
+    parse,
+)
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.policy_token import PolicyToken

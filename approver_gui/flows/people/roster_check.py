@@ -13,7 +13,7 @@ from approver_gui.flows.ceremony.operations.base import join_names
 from approver_gui.flows.cluster.cluster_state import REGISTERED
 from approver_gui.hsm.answers import User
 from approver_gui.hsm.types import Role
-from approver_gui.keys.roster import Roster, people_of, present_terms
+from approver_gui.keys.team.roster import Roster, people_of, present_terms
 from approver_gui.text import Sentence, say
 
 

@@ -1,2 +1,2 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The embedded cluster and the executor for a rehearsal."""
+"""The embedded cluster for a rehearsal. It is documented, so it is not in ``features``."""

@@ -14,20 +14,22 @@ from datetime import UTC, datetime
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from approver_gui.cluster.authority import Subject
-from approver_gui.cluster.certificates import ROOT_FILE_NAMES, RootOwner
-from approver_gui.cluster.port import ControlPlane
+from approver_gui.cluster.port import ControlPlane, RootOwner
 from approver_gui.errors import HsmRefusedError, RefusedError
+from approver_gui.features.setup.cluster.authority import Subject
+from approver_gui.features.setup.cluster.certificates import ROOT_FILE_NAMES
+from approver_gui.features.setup.config import ClusterConfig, UserConfig
+from approver_gui.features.setup.facts import SetupFacts
+from approver_gui.features.setup.flow import open_setup
+from approver_gui.features.setup.hsm_commands import ConfiguredKey, HsmCommands
+from approver_gui.features.setup.login import Login, SessionFactory
 from approver_gui.flows.ceremony.operations.kinds import NewKeyConfig
 from approver_gui.flows.cluster.cluster_connection import Embedded, tool
 from approver_gui.flows.cluster.cluster_selection import ClusterJournal
+from approver_gui.flows.cluster.cluster_state import FIRST_ADMIN
 from approver_gui.flows.cluster.roster_file import RosterFile
-from approver_gui.flows.setup.config import FIRST_ADMIN, ClusterConfig, UserConfig
-from approver_gui.flows.setup.facts import SetupFacts
-from approver_gui.flows.setup.flow import SetupDependencies, open_setup
-from approver_gui.flows.setup.hsm_commands import ConfiguredKey, HsmCommands
-from approver_gui.flows.setup.login import Login, SessionFactory
-from approver_gui.flows.setup.target import AwsChoice, EmbeddedChoice, SetupTarget
+from approver_gui.flows.cluster.setup_dependencies import SetupDependencies
+from approver_gui.flows.cluster.setup_target import AwsChoice, EmbeddedChoice, SetupTarget
 from approver_gui.flows.user_files import write_private_file
 from approver_gui.hsm.cloudhsm_cli import CloudhsmCli
 from approver_gui.hsm.embedded.cluster import Cluster

@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Protocol
 
 from approver_gui.errors import ApproverError
-from approver_gui.flows.approving.batch_review import BatchReview
+from approver_gui.flows.approving.batch.batch_review import BatchReview
 from approver_gui.flows.approving.checks.token_opened import TokenOpened
 from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.approver.decisions import DecisionPage, DecisionSteps

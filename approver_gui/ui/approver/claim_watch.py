@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Notice a rejection or withdrawal that arrives while a review is open."""
 
-__lazy_modules__ = ["approver_gui.flows.approving.folder_claims"]
+__lazy_modules__ = ["approver_gui.flows.approving.files.folder_claims"]
 
 from collections.abc import Sequence
 from contextlib import suppress
@@ -12,9 +12,9 @@ from PySide6.QtWidgets import QApplication
 
 from approver_gui.errors import JournalError
 from approver_gui.flows.approving.checks.token_opened import TokenOpened
+from approver_gui.flows.approving.files.folder_claims import scan_again
+from approver_gui.flows.approving.files.related_files import RelatedFiles
 from approver_gui.flows.approving.flow import ApproverFlow
-from approver_gui.flows.approving.folder_claims import scan_again
-from approver_gui.flows.approving.related_files import RelatedFiles
 from approver_gui.flows.folder_timeout import SilentFolderError
 from approver_gui.ui.controls.worker import Timer, Worker, ignore
 

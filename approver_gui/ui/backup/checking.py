@@ -24,7 +24,7 @@ from approver_gui.signing.messages import Secret
 from approver_gui.ui.backup.dialogs import KeyFields
 from approver_gui.ui.controls.dialogs import TaskDialog, ask_file, ask_folder, if_open
 from approver_gui.ui.controls.layouts import clear, hbox, marked, vbox, widget_of
-from approver_gui.ui.controls.recovery_code import add_code_field
+from approver_gui.ui.controls.passwords.recovery_code import add_code_field
 from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.widgets import ElidedLabel, Icon, Label, button
 from approver_gui.ui.controls.worker import Worker

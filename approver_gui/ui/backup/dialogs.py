@@ -12,7 +12,7 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QLineEdit, QWidget
 
 from approver_gui.errors import ApproverError, FileAccessError, WrongPassphraseError
-from approver_gui.flows.approving.key_management import KeyBackupFile
+from approver_gui.flows.approving.own_keys.key_management import KeyBackupFile
 from approver_gui.flows.backup.archive import BROKEN_JOURNAL
 from approver_gui.flows.backup.creating import (
     create_backup,
@@ -48,12 +48,12 @@ from approver_gui.ui.controls.dialogs import (
     if_open,
 )
 from approver_gui.ui.controls.fields import ComboBox
-from approver_gui.ui.controls.keyring_status import KeyringStatus
 from approver_gui.ui.controls.layouts import hbox, marked, vbox
 from approver_gui.ui.controls.notices import NetworkNote, NetworkStatus
 from approver_gui.ui.controls.panels import MessagePanel
-from approver_gui.ui.controls.password_fields import ProtectionField
-from approver_gui.ui.controls.recovery_code import RecoveryCodeField, add_code_field
+from approver_gui.ui.controls.passwords.keyring_status import KeyringStatus
+from approver_gui.ui.controls.passwords.password_fields import ProtectionField
+from approver_gui.ui.controls.passwords.recovery_code import RecoveryCodeField, add_code_field
 from approver_gui.ui.controls.theme import apply_style_sheet, tr, translate
 from approver_gui.ui.controls.widgets import Icon, Label, button
 from approver_gui.ui.controls.worker import Timer, Worker, ignore

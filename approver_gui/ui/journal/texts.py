@@ -5,7 +5,7 @@ import re
 from collections.abc import Mapping
 from datetime import datetime
 
-from approver_gui.flows.evidence.journal_terms import LABELS, VALUES, VERDICTS, event_sentence
+from approver_gui.flows.journal_terms import LABELS, VALUES, VERDICTS, event_sentence
 from approver_gui.journal import Entry, Fact, JournalSummary
 from approver_gui.payloads.history.comparing import fact_name
 from approver_gui.text import SHOWN_WORDS, local_time, to_pgp_words

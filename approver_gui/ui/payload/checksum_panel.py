@@ -8,8 +8,8 @@ from PySide6.QtGui import QFocusEvent, QKeyEvent
 from PySide6.QtWidgets import QPlainTextEdit, QSizePolicy
 
 from approver_gui.flows.approving.checks.checksums import ChecksumOutcome, ChecksumState
-from approver_gui.flows.approving.folder_search import HashingProgress
-from approver_gui.flows.approving.related_files import AttachedSheet
+from approver_gui.flows.approving.files.folder_search import HashingProgress
+from approver_gui.flows.approving.files.related_files import AttachedSheet
 from approver_gui.payloads.display import COVERAGE_LABELS
 from approver_gui.payloads.preview import Coverage
 from approver_gui.text import say

@@ -5,7 +5,7 @@ from PySide6.QtCore import QObject
 from PySide6.QtWidgets import QWidget
 
 from approver_gui.errors import ApproverError
-from approver_gui.flows.practice.process import PracticeProcess, start_failed
+from approver_gui.flows.practice_process import PracticeProcess, start_failed
 from approver_gui.settings import Settings
 from approver_gui.ui.controls.panels import show_error
 from approver_gui.ui.controls.theme import tr

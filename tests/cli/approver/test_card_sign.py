@@ -4,9 +4,9 @@
 import pytest
 
 from approver_gui.keys.cards.client import SmartCardClient
-from approver_gui.keys.roster import RosterUser
-from approver_gui.keys.signers import votes
 from approver_gui.keys.store import KeyStore
+from approver_gui.keys.team.roster import RosterUser
+from approver_gui.keys.team.signers import votes
 from approver_gui.signing.key_file import Secret
 from approver_gui.text import grouped_hex, to_pgp_words
 from approver_gui.tokens.operation_file import parse_operation

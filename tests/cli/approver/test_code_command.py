@@ -3,7 +3,7 @@
 
 import pytest
 
-from approver_gui.flows.approving.batches import save_all
+from approver_gui.flows.approving.batch.batches import save_all
 from approver_gui.qr import parcel
 from approver_gui.qr.pictures import MAX_PICTURE_BYTES
 from approver_gui.qr.series import split
@@ -11,8 +11,8 @@ from tests.builders import a_file, a_login_token, a_service_token
 from tests.cli.codes import DONE, FILE, REFUSED
 from tests.flows.approving.inbox_harness import InboxHarness, open_transaction
 from tests.flows.approving.operation import DESPITE_FINDINGS, SALARIES, write_token
-from tests.flows.evidence.receipt_builders import a_rejection
 from tests.flows.harness import pem_of
+from tests.flows.receipts.receipt_builders import a_rejection
 from tests.keys.stand_ins import PASSPHRASE, a_key
 
 pytestmark = pytest.mark.long

@@ -13,8 +13,8 @@ from approver_gui.cli.approver import merge_command
 from approver_gui.flows.exchange.listing import MAX_NAMES
 from approver_gui.flows.merging.combiner import Combiner
 from approver_gui.journal import Journal, JournalEvent
-from approver_gui.keys.roster import Roster, RosterUser, dump
-from approver_gui.keys.signers import signature_over
+from approver_gui.keys.team.roster import Roster, RosterUser, dump
+from approver_gui.keys.team.signers import signature_over
 from approver_gui.parsing.pem import blocks
 from approver_gui.signing import rsa_key
 from approver_gui.tokens.codec import parse

@@ -8,7 +8,7 @@ import pytest
 
 from approver_gui.flows.cluster.roster_file import policy_facts
 from approver_gui.journal import Journal, JournalEvent
-from approver_gui.keys.roster import dump
+from approver_gui.keys.team.roster import dump
 from approver_gui.tokens import codec
 from approver_gui.tokens.voters import Policy
 from tests.builders import a_file, a_service_token, an_approval

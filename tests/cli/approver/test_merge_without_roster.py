@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from approver_gui.journal import Journal, JournalEvent
-from approver_gui.keys.roster import Roster, RosterUser, dump
+from approver_gui.keys.team.roster import Roster, RosterUser, dump
 from approver_gui.tokens.codec import parse
 from approver_gui.tokens.voters import Policy
 from tests.builders import a_file, a_service_token, a_signature, an_approval

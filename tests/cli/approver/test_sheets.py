@@ -6,7 +6,7 @@ import json
 import pytest
 
 from approver_gui.cli.coordinator.roster_command import read_roster
-from approver_gui.flows.setup.plan import parse_plan
+from approver_gui.features.setup.plan import parse_plan
 from approver_gui.text import utc
 from approver_gui.tokens.codec import dump
 from approver_gui.tokens.operation_file import parse_operation

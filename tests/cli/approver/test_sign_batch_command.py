@@ -10,11 +10,11 @@ from types import SimpleNamespace
 
 import pytest
 
-from approver_gui.flows.approving.folder_search import collect_related_files
+from approver_gui.flows.approving.files.folder_search import collect_related_files
 from approver_gui.flows.approving.replies import signed_rejection
 from approver_gui.flows.exchange.withdrawals import dump_notice
 from approver_gui.journal import examine
-from approver_gui.keys.roster import dump as dump_roster
+from approver_gui.keys.team.roster import dump as dump_roster
 from approver_gui.signing import parse
 from approver_gui.text import first_words
 from approver_gui.tokens import operation_file

@@ -22,7 +22,14 @@ from tests.cli.execute_harness import (
     THIRD_CA,
     AdminTerminal,
 )
-from tests.cluster.certificate_builders import Ca, certificates, der, of_length, pem, signed_by
+from tests.features.setup.cluster.certificate_builders import (
+    Ca,
+    certificates,
+    der,
+    of_length,
+    pem,
+    signed_by,
+)
 from tests.flows.cluster_harness import ADMINS
 
 

@@ -4,7 +4,7 @@
 import pytest
 
 from approver_gui.journal import JournalEvent
-from approver_gui.keys.roster import Roster
+from approver_gui.keys.team.roster import Roster
 from tests.builders import NOW
 from tests.cli.codes import DONE, REFUSED, TOO_FEW
 from tests.cli.roster_console import RosterConsole

@@ -6,7 +6,7 @@ from hashlib import sha256
 import pytest
 
 from approver_gui.journal import JournalEvent
-from approver_gui.keys.signers import signature_over
+from approver_gui.keys.team.signers import signature_over
 from approver_gui.tokens import policy, rejection
 from tests.cli.codes import DONE, REFUSED
 from tests.cli.console import output_of, printed_despite

@@ -10,9 +10,9 @@ from cryptography.hazmat.primitives.hashes import SHA384
 
 from approver_gui import verify
 from approver_gui.flows.receipts.receipt_file import dump, with_rejections
-from approver_gui.keys import roster as rosters
+from approver_gui.keys.team import roster as rosters
 from tests.cli.codes import DONE, REFUSED
-from tests.flows.evidence.receipt_builders import a_receipt, a_rejection, receipt_roster
+from tests.flows.receipts.receipt_builders import a_receipt, a_rejection, receipt_roster
 from tests.hsm.embedded.owned import a_key
 
 PAYLOAD = b"pay 10"

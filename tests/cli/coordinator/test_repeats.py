@@ -21,10 +21,10 @@ from tests.cli.execute_harness import (
     write_input,
 )
 from tests.cli.request_steps import create_request
+from tests.features.evidence.exports import StoringCoordinator
 from tests.flows.approving.payment_attempts import NEW_AMOUNT, SALARIES, as_csv, invoices
 from tests.flows.ceremony.replies import token_rejection
 from tests.flows.cluster_harness import ecdsa
-from tests.flows.evidence.exports import StoringCoordinator
 from tests.pki.foreign_drafts import certificate_of, crl_draft
 
 FIRST, CORRECTED, OTHER = (as_csv(rows, "") for rows in (SALARIES, NEW_AMOUNT, invoices(1000)))

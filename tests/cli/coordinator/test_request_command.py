@@ -13,9 +13,9 @@ from approver_gui.cli.coordinator.execute_session import ExecuteContext
 from approver_gui.errors import RefusedError, UsageError
 from approver_gui.flows.ceremony.reviews.requests import RequestStore
 from approver_gui.hsm.requests import GenerateToken
-from approver_gui.keys.roster import dump as dump_roster
 from approver_gui.keys.signatures import verifies
-from approver_gui.keys.signers import signature_of
+from approver_gui.keys.team.roster import dump as dump_roster
+from approver_gui.keys.team.signers import signature_of
 from approver_gui.signing.token_file import Approval
 from approver_gui.tokens import codec, operation_file
 from approver_gui.tokens.codec import parse

@@ -11,9 +11,9 @@ from approver_gui.cli.coordinator.roster_command import GivenRoster, read_roster
 from approver_gui.errors import FileAccessError, RefusedError
 from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
 from approver_gui.hsm.requests import Activate
-from approver_gui.keys.roster import Roster, present_terms
-from approver_gui.keys.roster import dump as dump_roster
-from approver_gui.keys.signers import signature_over
+from approver_gui.keys.team.roster import Roster, present_terms
+from approver_gui.keys.team.roster import dump as dump_roster
+from approver_gui.keys.team.signers import signature_over
 from approver_gui.text import first_words
 from approver_gui.tokens.codec import comparison_digest
 from approver_gui.tokens.policy import QuorumPolicy, differences
@@ -25,7 +25,7 @@ from tests.cli.codes import DONE, REFUSED, TOO_FEW, USAGE
 from tests.cli.console import output_of, piped
 from tests.cli.roster_console import RosterConsole, a_plain_list
 from tests.flows.cluster_harness import a_roster
-from tests.flows.evidence.sample_receipt import SAMPLE_FOLDER
+from tests.flows.receipts.sample_receipt import SAMPLE_FOLDER
 from tests.hsm.approvers import key_of
 from tests.hsm.embedded.in_file import FileCluster
 from tests.hsm.harness import password

@@ -10,7 +10,7 @@ from approver_gui.flows.cluster.roster_file import RosterFile
 from approver_gui.flows.people.roster_check import check_roster
 from approver_gui.hsm.answers import User
 from approver_gui.journal import Journal, JournalEvent
-from approver_gui.keys.roster import RosterUser, dump, present_terms, terms_of
+from approver_gui.keys.team.roster import RosterUser, dump, present_terms, terms_of
 from approver_gui.tokens.policy import QuorumPolicy
 from approver_gui.tokens.voters import Policy
 from tests.cli.codes import DONE, REFUSED, TOO_FEW, USAGE

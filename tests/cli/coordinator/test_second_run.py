@@ -15,7 +15,7 @@ from approver_gui.flows.ceremony.operations.artefacts import chain_caution
 from approver_gui.flows.ceremony.operations.signatures import OutputForm
 from approver_gui.flows.receipts import receipt_file
 from approver_gui.hsm.requests import GenerateToken, Sign
-from approver_gui.keys.roster import Roster, dump
+from approver_gui.keys.team.roster import Roster, dump
 from approver_gui.tokens.operation_file import new
 from tests.cli.codes import DONE, REFUSED, TOO_FEW, UNKNOWN
 from tests.cli.console import Console

@@ -7,7 +7,7 @@ import pytest
 
 from approver_gui.errors import RefusedError
 from approver_gui.flows.approving.flow import ApproverFlow
-from approver_gui.flows.approving.key_management import KeyManager
+from approver_gui.flows.approving.own_keys.key_management import KeyManager
 from approver_gui.journal import JournalEvent
 from approver_gui.tokens import rejection
 from tests.cli.console import PASSPHRASE, Console

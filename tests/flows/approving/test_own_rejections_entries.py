@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from approver_gui.errors import KeyStoreError
+from approver_gui.flows.approving.files.related_files import RelatedFiles
 from approver_gui.flows.approving.profiles.earlier_payloads import EarlierPayloads
 from approver_gui.flows.approving.record import OpenedTokens, OperationRecords, records_of
 from approver_gui.flows.approving.recorded_claims import (
@@ -17,7 +18,6 @@ from approver_gui.flows.approving.recorded_claims import (
     rejections_near,
     unrecorded_rejections,
 )
-from approver_gui.flows.approving.related_files import RelatedFiles
 from approver_gui.flows.approving.replies import signed_rejection
 from approver_gui.journal import Entry, Journal, JournalEvent
 from approver_gui.text import say

@@ -3,7 +3,7 @@
 
 import pytest
 
-from approver_gui.flows.approving.key_management import KeyManager
+from approver_gui.flows.approving.own_keys.key_management import KeyManager
 from tests.flows.approving.history import history_file
 from tests.flows.approving.payment_attempts import (
     BOGUS,

@@ -6,7 +6,7 @@ from dataclasses import replace
 import pytest
 
 from approver_gui.errors import RefusedError
-from approver_gui.flows.approving.batch_review import BatchReview
+from approver_gui.flows.approving.batch.batch_review import BatchReview
 from approver_gui.flows.approving.record import records_of
 from tests.flows.approving.inbox_harness import InboxHarness
 from tests.flows.approving.operation import key_token

@@ -5,8 +5,8 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from approver_gui.flows.approving.batch_checks import plan_batch
-from approver_gui.flows.approving.batch_review import BatchReview
+from approver_gui.flows.approving.batch.batch_checks import plan_batch
+from approver_gui.flows.approving.batch.batch_review import BatchReview
 from approver_gui.signing.checks import Verdict
 from tests.flows.approving.baselines import load_baseline
 from tests.flows.approving.payment_attempts import (

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from approver_gui.errors import FileAccessError, RefusedError
-from approver_gui.flows.approving.batch_checks import plan_batch
+from approver_gui.flows.approving.batch.batch_checks import plan_batch
 from approver_gui.flows.approving.flow import ApproverFlow
 from approver_gui.flows.approving.inbox.reader import InboxReader
 from approver_gui.flows.approving.profiles.earlier_payloads import EarlierPayloads

@@ -17,7 +17,7 @@ from approver_gui.flows.backup.restoring import _count_lost_requests
 from approver_gui.flows.backup.status import BackupConfig
 from approver_gui.journal import JournalEvent
 from approver_gui.keys.records_cipher import code_id, key_of
-from approver_gui.keys.roster import Roster, dump
+from approver_gui.keys.team.roster import Roster, dump
 from approver_gui.text import utc
 from approver_gui.tokens.sheet import SheetCluster
 from tests.builders import NOW

@@ -12,7 +12,7 @@ from approver_gui.errors import FileAccessError, JournalError, RefusedError
 from approver_gui.flows.backup.schedule import BackupSchedule
 from approver_gui.flows.backup.status import backup_status
 from approver_gui.journal import JournalEvent, summarise
-from approver_gui.keys.roster import dump
+from approver_gui.keys.team.roster import dump
 from tests.flows.backup.homes import RecordsHome, files_in, records_in
 from tests.flows.cluster_harness import a_roster
 from tests.kill_points import killed_at_every_step

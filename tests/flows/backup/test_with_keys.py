@@ -7,8 +7,8 @@ from datetime import timedelta
 import pytest
 
 from approver_gui.errors import FileAccessError, RefusedError, WrongPassphraseError
-from approver_gui.flows.approving.custody import APPROVAL_KEYS, recorded_backups
-from approver_gui.flows.approving.key_management import KeyManager
+from approver_gui.flows.approving.own_keys.custody import APPROVAL_KEYS, recorded_backups
+from approver_gui.flows.approving.own_keys.key_management import KeyManager
 from approver_gui.flows.backup.archive import open_backup
 from approver_gui.flows.backup.creating import back_up_automatically
 from approver_gui.flows.backup.key_coverage import KeyCoverage

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Executing a ceremony through the gate, without a front end."""
 
-from approver_gui.flows.ceremony.final_check import final_check
+from approver_gui.flows.ceremony.execution.final_check import final_check
 from approver_gui.flows.gate.collector import ReplyCollector
 from approver_gui.flows.gate.objections import decide
 

@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
 from approver_gui.flows.ceremony.reply_delivery import ReturnedFile, add_returned
-from approver_gui.keys.signers import signature_of, signature_over
+from approver_gui.keys.team.signers import signature_of, signature_over
 from approver_gui.tokens import rejection, request_file
 from tests.hsm.approvers import approved, approved_sheet, key_of
 

@@ -21,7 +21,7 @@ from approver_gui.keys.store import KeyStore, Protection
 from approver_gui.signing.approval import Decision
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.messages import Secret
-from tests.cluster.certificate_builders import Ca, certificates
+from tests.features.setup.cluster.certificate_builders import Ca, certificates
 from tests.flows.ceremony.executing import execute_ceremony
 from tests.flows.ceremony.replies import rejection_of
 from tests.flows.cluster_harness import ADMINS, USERS, CoordinatorHarness

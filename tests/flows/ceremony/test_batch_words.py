@@ -5,8 +5,8 @@ import shutil
 
 import pytest
 
-from approver_gui.flows.approving.batch_checks import plan_batch
-from approver_gui.flows.approving.batch_review import BatchReview, opening_batch
+from approver_gui.flows.approving.batch.batch_checks import plan_batch
+from approver_gui.flows.approving.batch.batch_review import BatchReview, opening_batch
 from approver_gui.flows.ceremony.batch import Batch, BatchFile, request_next_token
 from approver_gui.flows.ceremony.operation_folders import send_tokens
 from approver_gui.flows.ceremony.page.corrections import withdraw

@@ -21,7 +21,7 @@ from approver_gui.flows.ceremony.loose_signatures import (
 from approver_gui.flows.ceremony.reply_delivery import Delivery, ReturnedFile, add_returned
 from approver_gui.flows.exchange.parsed_files import ParsedFile
 from approver_gui.flows.exchange.watched_folder import FileKinds, WatchedFolder
-from approver_gui.keys.roster import Roster, RosterUser
+from approver_gui.keys.team.roster import Roster, RosterUser
 from tests.builders import a_signature
 from tests.flows.cluster_harness import CoordinatorHarness, a_roster, ecdsa
 from tests.hsm.approvers import key_of

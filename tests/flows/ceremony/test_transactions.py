@@ -9,7 +9,7 @@ import pytest
 from approver_gui.coins.secp256k1 import ORDER, public_key_of
 from approver_gui.errors import HsmRefusedError, HsmSessionLostError, RefusedError
 from approver_gui.flows.ceremony.batch import Batch, BatchFile, save_transaction
-from approver_gui.flows.ceremony.final_check import final_check
+from approver_gui.flows.ceremony.execution.final_check import final_check
 from approver_gui.flows.ceremony.model import TokenUnusable, VoidReason
 from approver_gui.flows.ceremony.operations.payload import of_bytes, read_source
 from approver_gui.flows.ceremony.rejections.objections import rejected_by

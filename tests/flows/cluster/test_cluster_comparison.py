@@ -11,8 +11,8 @@ from approver_gui.flows.cluster.cluster_comparison import (
     earlier_hsms,
 )
 from approver_gui.flows.cluster.cluster_state import ClusterState
-from approver_gui.keys.policy import PolicyStep
-from approver_gui.keys.roster import Roster, RosterUser
+from approver_gui.keys.team.policy import PolicyStep
+from approver_gui.keys.team.roster import Roster, RosterUser
 from approver_gui.tokens.sheet import SheetCluster
 from tests.builders import NOW
 from tests.flows.ceremony.cluster_states import a_user

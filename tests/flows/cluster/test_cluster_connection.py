@@ -6,6 +6,7 @@ from pathlib import Path
 import pytest
 
 from approver_gui.errors import FileAccessError, HsmRefusedError, HsmSessionLostError
+from approver_gui.features.setup.host import host_of
 from approver_gui.flows.cluster.cluster_connection import (
     TOOL,
     Connection,
@@ -14,7 +15,6 @@ from approver_gui.flows.cluster.cluster_connection import (
     OverSsh,
     ViaExecutor,
     embedded,
-    host,
     is_mfa_wanted,
     local,
     over_ssh,
@@ -88,10 +88,10 @@ def test_command_is_built_for_local_ssh_and_embedded_connections():
 
 
 def test_each_connection_type_has_its_own_host():
-    assert host(Embedded(Path("/a.hsm"))).certificate_path == "/a.hsm.customerCA.crt"
-    here = host(Local("/srv/hsm/bin/cloudhsm-cli"), ("sudo", "-n"))
+    assert host_of(Embedded(Path("/a.hsm"))).certificate_path == "/a.hsm.customerCA.crt"
+    here = host_of(Local("/srv/hsm/bin/cloudhsm-cli"), ("sudo", "-n"))
     assert here.certificate_path == "/srv/hsm/etc/customerCA.crt"
-    remote = host(OverSsh(("ssh", "custodian@bastion")))
+    remote = host_of(OverSsh(("ssh", "custodian@bastion")))
     assert "custodian@bastion" in str(remote.plan(b"x", "").where)
 
 

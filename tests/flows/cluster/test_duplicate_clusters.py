@@ -18,7 +18,7 @@ from approver_gui.flows.cluster.cluster_identity import (
 from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
 from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.journal import JournalEvent, examine
-from approver_gui.keys.roster import Roster, RosterUser, dump
+from approver_gui.keys.team.roster import Roster, RosterUser, dump
 from approver_gui.settings import AppFolders
 from tests.hsm.embedded.owned import fast_certificates
 from tests.keys.stand_ins import a_key, another_key

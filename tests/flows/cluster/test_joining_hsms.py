@@ -5,12 +5,12 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from approver_gui.cluster.aws_answers import cluster_of, no_network
+from approver_gui.features.setup.cluster.aws_answers import cluster_of, no_network
+from approver_gui.features.setup.planning.store import PlanStore
+from approver_gui.features.setup.running import stops
 from approver_gui.flows.cluster.joining_hsms import HsmWatch
-from approver_gui.flows.setup.planning.store import PlanStore
-from approver_gui.flows.setup.running import stops
-from tests.cluster.aws_stand_in import a_cluster
-from tests.flows.setup.runs import CLUSTER, SUBNETS, Run
+from tests.features.setup.cluster.aws_stand_in import a_cluster
+from tests.features.setup.runs import CLUSTER, SUBNETS, Run
 
 pytestmark = pytest.mark.linux_only("coordinators need Linux")
 

@@ -9,7 +9,13 @@ import pytest
 
 from approver_gui.errors import FileAccessError, JournalError, RefusedError
 from approver_gui.journal import examine
-from approver_gui.keys.roster import MAX_FILE_BYTES, ChangeKind, Roster, RosterError, RosterUser
+from approver_gui.keys.team.roster import (
+    MAX_FILE_BYTES,
+    ChangeKind,
+    Roster,
+    RosterError,
+    RosterUser,
+)
 from approver_gui.tokens.voters import Policy
 from tests.flows.people.harness import CoordinatorEnv
 from tests.keys.stand_ins import a_key, another_key

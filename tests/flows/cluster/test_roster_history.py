@@ -21,7 +21,7 @@ from approver_gui.flows.cluster.roster_file import (
     require_lawful,
 )
 from approver_gui.journal import JournalEvent
-from approver_gui.keys.roster import Roster, RosterError, RosterUser, dump, present_terms
+from approver_gui.keys.team.roster import Roster, RosterError, RosterUser, dump, present_terms
 from approver_gui.tokens.policy import predicate
 from approver_gui.tokens.sheet import SheetCluster
 from approver_gui.tokens.voters import Policy

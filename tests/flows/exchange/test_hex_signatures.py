@@ -7,7 +7,7 @@ import json
 import pytest
 
 from approver_gui.flows.exchange.reply_checks import signature_damage
-from approver_gui.keys.loose_signatures import hex_signature
+from approver_gui.keys.team.loose_signatures import hex_signature
 from tests.builders import a_file, a_service_token
 from tests.cli.console import Console
 

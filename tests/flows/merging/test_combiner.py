@@ -30,8 +30,8 @@ from approver_gui.flows.merging.input_files import (
 )
 from approver_gui.flows.merging.roster_requirement import has_recorded_policy
 from approver_gui.journal import Journal, JournalEvent
-from approver_gui.keys.loose_signatures import _USUAL_WORDS
-from approver_gui.keys.roster import Roster, RosterUser, dump
+from approver_gui.keys.team.loose_signatures import _USUAL_WORDS
+from approver_gui.keys.team.roster import Roster, RosterUser, dump
 from approver_gui.signing.checks import Verdict
 from approver_gui.tokens import operation_file, request_file
 from approver_gui.tokens.codec import parse
@@ -41,7 +41,7 @@ from tests.builders import NOW, a_file, a_login_token, a_service_token, a_signat
 from tests.cli.console import Console
 from tests.flows.approving.operation import a_sheet
 from tests.flows.ceremony.replies import rejection_of
-from tests.flows.evidence.receipt_builders import (
+from tests.flows.receipts.receipt_builders import (
     a_receipt,
     a_rejection,
     an_earlier_token,

@@ -10,8 +10,8 @@ from approver_gui.flows.cluster.roster_file import RosterFile
 from approver_gui.flows.gate.objections import decide
 from approver_gui.flows.people.policy import PolicyEditor, WantedPolicy
 from approver_gui.flows.people.roster import RosterChanges, shown
-from approver_gui.keys.roster import Roster, RosterUser, dump
-from approver_gui.keys.signers import signature_of
+from approver_gui.keys.team.roster import Roster, RosterUser, dump
+from approver_gui.keys.team.signers import signature_of
 from approver_gui.tokens.voters import Policy
 from tests.flows.cluster_harness import CoordinatorHarness, a_roster
 from tests.flows.harness import FailingJournal

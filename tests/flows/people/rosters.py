@@ -3,9 +3,9 @@
 
 from dataclasses import replace
 
-from approver_gui.keys.policy import PolicyStep
-from approver_gui.keys.roster import Roster
-from approver_gui.keys.signers import signature_of
+from approver_gui.keys.team.policy import PolicyStep
+from approver_gui.keys.team.roster import Roster
+from approver_gui.keys.team.signers import signature_of
 from approver_gui.tokens.policy import NO_POLICY, QuorumPolicy
 from approver_gui.tokens.voters import Policy
 from tests.hsm.approvers import key_of

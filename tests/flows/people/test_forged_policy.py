@@ -19,8 +19,8 @@ from approver_gui.flows.cluster.roster_file import (
 )
 from approver_gui.flows.people.policy import policy_warnings
 from approver_gui.journal import JournalEvent
-from approver_gui.keys.policy import MOST_STEPS
-from approver_gui.keys.roster import Roster, RosterError, dump, present_terms
+from approver_gui.keys.team.policy import MOST_STEPS
+from approver_gui.keys.team.roster import Roster, RosterError, dump, present_terms
 from tests.flows.cluster_harness import a_roster
 from tests.flows.people.harness import PolicyEnv
 from tests.flows.people.rosters import (

@@ -15,7 +15,7 @@ from approver_gui.flows.people.held_keys import held_key_error
 from approver_gui.flows.people.public_keys import KeyFile, review_keys
 from approver_gui.hsm.types import Role
 from approver_gui.journal import JournalEvent
-from approver_gui.keys.roster import Roster, RosterUser, dump
+from approver_gui.keys.team.roster import Roster, RosterUser, dump
 from approver_gui.tokens.sheet import SheetCluster
 from approver_gui.tokens.voters import Policy
 from tests.flows.ceremony.cluster_states import an_unchecked_deletion

@@ -8,7 +8,7 @@ import pytest
 from approver_gui.flows.ceremony.record import ID_DIGITS
 from approver_gui.flows.people.held_keys import held_key_error
 from approver_gui.journal import JournalEvent, Task, TaskOutcome, task_event
-from approver_gui.keys.roster import Roster, RosterUser
+from approver_gui.keys.team.roster import Roster, RosterUser
 from approver_gui.text import first_words
 from approver_gui.tokens.policy import QuorumPolicy
 from approver_gui.tokens.voters import Policy

@@ -9,9 +9,9 @@ from approver_gui.errors import RefusedError
 from approver_gui.flows.cluster.roster_file import PolicyMemory
 from approver_gui.flows.gate.objections import decide
 from approver_gui.flows.people.policy import WantedPolicy, policy_warnings
-from approver_gui.keys.policy import MOST_STEPS
-from approver_gui.keys.roster import RosterError, dump, parse
-from approver_gui.keys.signers import signature_of
+from approver_gui.keys.team.policy import MOST_STEPS
+from approver_gui.keys.team.roster import RosterError, dump, parse
+from approver_gui.keys.team.signers import signature_of
 from approver_gui.tokens.policy import change_of, new
 from approver_gui.tokens.policy import dump as dump_change
 from approver_gui.tokens.voters import Policy

@@ -17,7 +17,7 @@ from approver_gui.flows.people.roster import (
     warnings,
 )
 from approver_gui.journal import JournalEvent
-from approver_gui.keys.roster import ChangeKind, Roster, RosterUser, dump, terms_of
+from approver_gui.keys.team.roster import ChangeKind, Roster, RosterUser, dump, terms_of
 from approver_gui.signing.checks import Verdict
 from approver_gui.tokens.voters import Policy
 from tests.flows.cluster_harness import a_roster

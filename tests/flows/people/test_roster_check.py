@@ -15,7 +15,7 @@ from approver_gui.flows.people.policy import (
 )
 from approver_gui.flows.people.roster_check import OutdatedRosterError, check_roster
 from approver_gui.hsm.answers import User
-from approver_gui.keys.roster import Roster, RosterUser, terms_of
+from approver_gui.keys.team.roster import Roster, RosterUser, terms_of
 from approver_gui.tokens.voters import Approver, Policy, same_person_name
 from tests.flows.people.harness import PolicyEnv, refusal, texts_of
 from tests.flows.people.rosters import (

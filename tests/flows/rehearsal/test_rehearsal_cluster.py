@@ -3,8 +3,9 @@
 
 import pytest
 
-from approver_gui.cluster.certificates import ROOT_FILE_NAMES, RootOwner
+from approver_gui.cluster.port import RootOwner
 from approver_gui.errors import HsmRefusedError, RefusedError
+from approver_gui.features.setup.cluster.certificates import ROOT_FILE_NAMES
 from approver_gui.flows.rehearsal import rehearsal_cluster
 from approver_gui.flows.rehearsal.rehearsal_cluster import RehearsalCluster, easy_secret
 from approver_gui.hsm import requests

@@ -15,7 +15,7 @@ from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.embedded.ownership import issuer_place
 from approver_gui.keys import simulated_hardware
 from approver_gui.keys.simulated_hardware import HsmCertificates
-from tests.cluster import certificate_builders
+from tests.features.setup.cluster import certificate_builders
 
 YEARS = timedelta(days=3652)
 LONG_AGO = datetime(2020, 1, 1, tzinfo=UTC)

@@ -12,7 +12,7 @@ from approver_gui.hsm.embedded import error_messages as messages
 from approver_gui.hsm.embedded.mtls_rules import DISCONNECTED
 from approver_gui.hsm.embedded.store import Store
 from approver_gui.hsm.types import MAX_TRUST_ANCHOR_BYTES, MtlsLevel, Service
-from tests.cluster.certificate_builders import Ca, certificates, signed_by
+from tests.features.setup.cluster.certificate_builders import Ca, certificates, signed_by
 from tests.hsm.embedded.stage import Stage
 from tests.hsm.embedded_child import ChildCluster
 from tests.hsm.harness import activated, as_admin

@@ -5,7 +5,7 @@ from approver_gui.flows.approving.code_exchange import pack_files
 from approver_gui.qr.pictures import encode_grid, png
 from approver_gui.qr.series import split
 from tests.builders import a_file, an_approval
-from tests.flows.evidence.receipt_builders import a_rejection
+from tests.flows.receipts.receipt_builders import a_rejection
 from tests.hsm.approvers import key_of
 
 

@@ -13,6 +13,7 @@ from pathlib import Path
 
 import pytest
 
+from approver_gui.features.evidence.ui.evidence_page import ReceiptDialog
 from approver_gui.flows.ceremony.model import Collecting
 from approver_gui.hsm.requests import Sign
 from approver_gui.keys.signatures import verifies
@@ -22,7 +23,6 @@ from approver_gui.tokens.codec import parse as parse_token
 from approver_gui.tokens.operation_file import dump, encoding, parse_operation
 from approver_gui.ui.approver.review.dialogs import RejectDialog
 from approver_gui.ui.coordinator.controller import EVIDENCE
-from approver_gui.ui.coordinator.evidence.evidence_page import ReceiptDialog
 from tests.builders import a_login_token
 from tests.flows.cluster_harness import DOCUMENT, fail_after, unknown_outcome
 from tests.hsm.approvers import approved_sheet

@@ -8,11 +8,11 @@ from datetime import UTC, datetime
 import pytest
 
 from approver_gui import dependencies
+from approver_gui.features.evidence.history import entries_about
+from approver_gui.features.evidence.report import ReportContext, report_of
+from approver_gui.features.evidence.report_html import report_html
 from approver_gui.flows.ceremony.receipts import receipt_of
 from approver_gui.flows.cluster.cluster_connection import Embedded
-from approver_gui.flows.evidence.history import entries_about
-from approver_gui.flows.evidence.report import ReportContext, report_of
-from approver_gui.flows.evidence.report_html import report_html
 from approver_gui.hsm.types import Role
 from approver_gui.journal import JournalEvent
 from approver_gui.signing.messages import Secret

@@ -10,8 +10,8 @@ from PySide6.QtWidgets import QLineEdit
 from approver_gui.flows.ceremony.model import LoggedIn
 from approver_gui.hsm.requests import GenerateToken, Sign
 from approver_gui.journal import JournalEvent
-from approver_gui.keys.roster import Roster, parse
-from approver_gui.keys.signers import signature_of
+from approver_gui.keys.team.roster import Roster, parse
+from approver_gui.keys.team.signers import signature_of
 from approver_gui.text import first_words
 from approver_gui.tokens.codec import comparison_digest
 from approver_gui.tokens.policy import dump as dump_change

@@ -12,14 +12,14 @@ from dataclasses import replace
 import pytest
 
 from approver_gui.errors import RefusedError
+from approver_gui.features.setup.running.stops import FinishedStop
 from approver_gui.flows.ceremony.sheets import attached_files, write_token_files
-from approver_gui.flows.setup.running.stops import FinishedStop
 from approver_gui.tokens.operation_file import dump, new
 from approver_gui.tokens.voters import Policy
+from tests.features.setup.ui.stage import SetupStage
 from tests.flows.ceremony.executing import execute_ceremony
 from tests.flows.cluster_harness import password_of
 from tests.journeys.coordinator.driver import approve
-from tests.ui.coordinator.setup.stage import SetupStage
 
 REVIEWED = b'{"pay": "120.00 EUR", "to": "Stationery Ltd"}\n'
 REQUESTED = b'{"pay": "900000.00 EUR", "to": "Stationery Ltd"}\n'

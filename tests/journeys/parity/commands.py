@@ -14,15 +14,15 @@ from approver_gui.flows.cluster.cluster_connection import parse as parse_connect
 from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
 from approver_gui.hsm.requests import DeleteUser, Sign
 from approver_gui.keys.algorithms import KeyKind
-from approver_gui.keys.roster import dump
+from approver_gui.keys.team.roster import dump
 from tests.cli.codes import DONE, REFUSED
 from tests.cli.console import CommandResult, Console, output_of, printed_despite
 from tests.cli.roster_console import RosterConsole
 from tests.coins.wallet import bitcoin_payment
+from tests.features.executor.served import OWNER, ServedExecutor
+from tests.features.setup.harness import SetupHarness
 from tests.flows import cluster_harness
 from tests.flows.cluster_harness import ADMINS, DOCUMENT, CoordinatorHarness, a_roster
-from tests.flows.executor.served import OWNER, ServedExecutor
-from tests.flows.setup.harness import SetupHarness
 from tests.hsm.approvers import key_of, public_pem, signed
 from tests.journeys.parity import sites
 from tests.journeys.parity.exchange import Exchange

@@ -13,9 +13,9 @@ from approver_gui.errors import TokenFileError
 from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
 from approver_gui.flows.people.policy import PolicyEditor, WantedPolicy
 from approver_gui.journal import Entry, Journal, JournalEvent, examine
-from approver_gui.keys import roster as rosters
-from approver_gui.keys.policy import PolicyStep
-from approver_gui.keys.signers import signature_of, signature_over
+from approver_gui.keys.team import roster as rosters
+from approver_gui.keys.team.policy import PolicyStep
+from approver_gui.keys.team.signers import signature_of, signature_over
 from approver_gui.settings import AppFolders
 from approver_gui.signing.token_file import ServiceToken
 from approver_gui.tokens import codec, rejection

@@ -10,25 +10,25 @@ from pathlib import Path
 from threading import Thread
 
 from approver_gui.app import main
-from approver_gui.cli.cluster import setup_command
 from approver_gui.cli.exit_codes import fail
 from approver_gui.cli.signals import SignalHandler
 from approver_gui.cli.terminal import Terminal
 from approver_gui.dependencies import Dependencies
 from approver_gui.errors import ApproverError
+from approver_gui.features.executor.serving import ServingDependencies, serve
+from approver_gui.features.setup.cli import setup_command
 from approver_gui.flows.ceremony.sheets import attached_files
-from approver_gui.flows.executor.serving import ServingDependencies, serve
-from approver_gui.flows.setup.flow import SetupDependencies
+from approver_gui.flows.cluster.setup_dependencies import SetupDependencies
 from approver_gui.hsm.executor_session import ExecutorSession
 from approver_gui.keys.algorithms import KeyKind
-from approver_gui.keys.roster import dump
 from approver_gui.keys.store import KeyStore
+from approver_gui.keys.team.roster import dump
 from tests.cli.codes import DONE
 from tests.cli.console import CommandResult, fail_on_prompt, piped, run_directly
 from tests.coins import wallet
+from tests.features.executor.served import ServedExecutor
+from tests.features.setup.harness import CLUSTER_CONFIG, USERS, SetupHarness, cached_step, login
 from tests.flows.cluster_harness import CoordinatorHarness, FaultyHsm, a_roster
-from tests.flows.executor.served import ServedExecutor
-from tests.flows.setup.harness import CLUSTER_CONFIG, USERS, SetupHarness, cached_step, login
 from tests.journeys.parity.exchange import Exchange
 from tests.journeys.parity.terms import Subject
 from tests.keys.stand_ins import FAST_ARGON2, Clock, raise_no_keyring

@@ -13,24 +13,24 @@ from types import SimpleNamespace
 
 from PySide6.QtWidgets import QAbstractButton, QCheckBox, QDialog, QLineEdit, QWidget
 
+from approver_gui.features.setup.running import stops
+from approver_gui.features.setup.ui.people_form import PeopleAction
 from approver_gui.flows.ceremony.operations.signatures import OutputForm
-from approver_gui.flows.setup.running import stops
 from approver_gui.hsm.requests import DeleteUser, Sign
-from approver_gui.keys.roster import Roster
+from approver_gui.keys.team.roster import Roster
 from approver_gui.ui.coordinator.ceremony.page import CeremonyPage
-from approver_gui.ui.coordinator.people.people_form import PeopleAction
 from approver_gui.ui.coordinator.people.team_page import TeamPage
+from tests.features.executor.served import OWNER, ServedExecutor
+from tests.features.setup.ui.people_stage import PeopleStage
+from tests.features.setup.ui.stage import SetupStage
+from tests.features.setup.ui.stop_steps import skip_backup
 from tests.flows.ceremony.executing import execute_ceremony
 from tests.flows.cluster_harness import ADMINS, a_roster, ecdsa, public_key_of
-from tests.flows.executor.served import OWNER, ServedExecutor
 from tests.journeys.parity import sites
 from tests.journeys.parity.exchange import Exchange
 from tests.journeys.parity.terms import Outcome, Subject
 from tests.journeys.window_user import Effort, WindowUser
 from tests.ui.base_driver import BaseDriver, drop_on
-from tests.ui.coordinator.setup.people_stage import PeopleStage
-from tests.ui.coordinator.setup.stage import SetupStage
-from tests.ui.coordinator.setup.stop_steps import skip_backup
 from tests.ui.coordinator.stage import CoordinatorStage
 from tests.ui.coordinator.transaction_window import TransactionWindow
 from tests.ui.stage import Stage as ApproverStage

@@ -17,7 +17,7 @@ from approver_gui.cli.coordinator import execute_command
 from approver_gui.errors import TokenFileError
 from approver_gui.flows.ceremony.operations.signatures import OutputForm
 from approver_gui.hsm.types import Role
-from approver_gui.keys.signers import signature_of
+from approver_gui.keys.team.signers import signature_of
 from approver_gui.signing.messages import Secret
 from approver_gui.signing.token_file import ServiceToken
 from approver_gui.tokens import codec

@@ -11,21 +11,21 @@ from pathlib import Path
 from threading import Thread
 
 from approver_gui import dependencies
-from approver_gui.cli.cluster import executor_command
 from approver_gui.cli.exit_codes import ExitCode
 from approver_gui.errors import ApproverError, HsmRefusedError
+from approver_gui.features.executor.cli import executor_command
+from approver_gui.features.executor.folder import ExecutorFolder
+from approver_gui.features.executor.serving import ServingDependencies, serve
 from approver_gui.flows.cluster.roster_file import RosterFile
-from approver_gui.flows.executor.folder import ExecutorFolder
-from approver_gui.flows.executor.serving import ServingDependencies, serve
 from approver_gui.flows.gate.objections import decide
 from approver_gui.flows.people.policy import PolicyEditor, WantedPolicy
 from approver_gui.hsm import requests
 from approver_gui.hsm.executor_session import ExecutorSession
 from approver_gui.hsm.types import Hash, KeyFilter, Mechanism, Role, Service
 from approver_gui.journal import Journal
-from approver_gui.keys import roster as roster_file
-from approver_gui.keys.policy import PolicyStep
-from approver_gui.keys.signers import signature_of
+from approver_gui.keys.team import roster as roster_file
+from approver_gui.keys.team.policy import PolicyStep
+from approver_gui.keys.team.signers import signature_of
 from approver_gui.signing.messages import Secret
 from approver_gui.tokens import policy as policy_file
 from approver_gui.tokens.content import rejection_scope

@@ -8,6 +8,19 @@ from pathlib import Path
 
 from approver_gui.cli.exit_codes import ExitCode, exit_code
 from approver_gui.errors import ApproverError
+from approver_gui.features.setup.config import UserConfig
+from approver_gui.features.setup.people.change import Newcomer, PeopleChange
+from approver_gui.features.setup.people.runner import PeopleRunner
+from approver_gui.features.setup.running.stops import (
+    ApprovalsStop,
+    ChangeStep,
+    FailureStop,
+    FinishedStop,
+    PasswordStop,
+    RegistrationStop,
+    ReviewStop,
+    VisitStop,
+)
 from approver_gui.flows.ceremony.coordinator import CoordinatorFlow
 from approver_gui.flows.ceremony.operations import kinds
 from approver_gui.flows.ceremony.operations.admin import (
@@ -19,21 +32,8 @@ from approver_gui.flows.ceremony.operations.admin import (
 from approver_gui.flows.ceremony.operations.checks import approvals_needed
 from approver_gui.flows.ceremony.operations.consequences import with_override
 from approver_gui.flows.ceremony.sheets import attached_files
-from approver_gui.flows.setup.config import UserConfig
-from approver_gui.flows.setup.people.change import Newcomer, PeopleChange
-from approver_gui.flows.setup.people.runner import PeopleRunner
-from approver_gui.flows.setup.running.stops import (
-    ApprovalsStop,
-    ChangeStep,
-    FailureStop,
-    FinishedStop,
-    PasswordStop,
-    RegistrationStop,
-    ReviewStop,
-    VisitStop,
-)
 from approver_gui.hsm.types import Role, Service
-from approver_gui.keys.signers import signature_of
+from approver_gui.keys.team.signers import signature_of
 from approver_gui.signing.messages import Secret
 from approver_gui.signing.token_file import Approval
 from approver_gui.tokens import codec

@@ -6,8 +6,8 @@ import pytest
 from approver_gui.flows.approving.states import TokenSaved
 from approver_gui.keys.cards.client import SmartCardClient
 from approver_gui.keys.cards.smart_cards import SmartCardKeys
-from approver_gui.keys.roster import RosterUser
-from approver_gui.keys.signers import votes
+from approver_gui.keys.team.roster import RosterUser
+from approver_gui.keys.team.signers import votes
 from approver_gui.tokens.operation_file import parse_operation
 from approver_gui.tokens.rejection import parse_rejection
 from approver_gui.ui.approver.review.dialogs import ApproveDialog

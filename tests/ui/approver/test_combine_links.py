@@ -13,7 +13,7 @@ from approver_gui.tokens import operation_file
 from approver_gui.ui.approver.combine_page import SaveRejectedDialog
 from tests.builders import NOW, a_file, a_login_token, a_service_token, an_approval
 from tests.flows.approving.operation import a_sheet
-from tests.flows.evidence.receipt_builders import a_rejection
+from tests.flows.receipts.receipt_builders import a_rejection
 from tests.journeys.window_user import plain
 from tests.keys.stand_ins import PASSPHRASE
 from tests.tokens.bare_tokens import BARE_TOKEN, NEXT_TOKEN, raw_signature

@@ -9,7 +9,7 @@ import pytest
 from approver_gui.errors import RefusedError
 from approver_gui.flows.merging.input_files import MAX_FILES, read_inputs
 from tests.builders import NOW, a_service_token, an_approval
-from tests.flows.evidence.receipt_builders import a_rejection
+from tests.flows.receipts.receipt_builders import a_rejection
 from tests.hsm.approvers import key_of
 from tests.journeys.window_user import plain
 from tests.tokens.bare_tokens import NEXT_TOKEN, raw_signature

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from tests.flows.executor.conftest import make_executor  # noqa: F401
+from tests.features.executor.conftest import make_executor  # noqa: F401
 from tests.ui.coordinator.shown_pages import OperationPageDriver
 from tests.ui.coordinator.stage import CoordinatorStage
 

@@ -9,12 +9,12 @@ from pytestqt.qtbot import QtBot
 from approver_gui import dependencies
 from approver_gui.flows.ceremony.model import LoggedIn
 from approver_gui.flows.cluster.cluster_connection import Connection, parse
-from approver_gui.flows.setup.flow import SetupDependencies
+from approver_gui.flows.cluster.setup_dependencies import SetupDependencies
 from approver_gui.hsm.port import HsmSession
-from approver_gui.keys.roster import Roster, RosterUser
 from approver_gui.keys.sealed import AUTHORITY
 from approver_gui.keys.store import KeyStore, no_keyring
-from tests.flows.executor.harness import USERS, ExecutorHost, now
+from approver_gui.keys.team.roster import Roster, RosterUser
+from tests.features.executor.harness import USERS, ExecutorHost, now
 from tests.hsm.approvers import key_of
 from tests.keys.stand_ins import FAST_ARGON2
 from tests.ui.coordinator.stage import CoordinatorStage

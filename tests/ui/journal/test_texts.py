@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING
 import pytest
 
 import approver_gui
-from approver_gui.flows.evidence.journal_terms import event_sentence, search_words
+from approver_gui.flows.journal_terms import event_sentence, search_words
 from approver_gui.journal import (
     EntryMatcher,
     JournalEvent,

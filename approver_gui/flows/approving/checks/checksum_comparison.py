@@ -24,7 +24,7 @@ from approver_gui.flows.approving.checks.checksums import (
 )
 from approver_gui.flows.approving.checks.reviews import scope_of
 from approver_gui.flows.approving.checks.warning_identity import KnownWarnings
-from approver_gui.flows.approving.folder_search import (
+from approver_gui.flows.approving.files.folder_search import (
     HashedFile,
     HashingProgress,
     batch_of,
@@ -33,8 +33,12 @@ from approver_gui.flows.approving.folder_search import (
     small_payloads,
     with_payload,
 )
+from approver_gui.flows.approving.files.related_files import (
+    AttachedSheet,
+    RelatedFiles,
+    preview_for,
+)
 from approver_gui.flows.approving.record import records_of
-from approver_gui.flows.approving.related_files import AttachedSheet, RelatedFiles, preview_for
 from approver_gui.flows.exchange.listing import list_folder
 from approver_gui.flows.exchange.operation_names import drive_folder, folder_id, labelled_id
 from approver_gui.flows.folder_timeout import time_limited, time_limited_steps

@@ -15,9 +15,9 @@ from pathlib import Path
 
 from approver_gui.flows.approving.checks.content_checks import COMPARISON_ADVICE
 from approver_gui.flows.approving.checks.reviews import scope_of
-from approver_gui.flows.approving.folder_search import HashedFile
+from approver_gui.flows.approving.files.folder_search import HashedFile
+from approver_gui.flows.approving.files.related_files import AttachedSheet
 from approver_gui.flows.approving.record import CHECKSUM_EVENTS, OperationRecords
-from approver_gui.flows.approving.related_files import AttachedSheet
 from approver_gui.journal import Entry, JournalEvent
 from approver_gui.parsing.checksum_lists import ListedChecksum, parse_checksums
 from approver_gui.signing.checks import Finding, Verdict, note

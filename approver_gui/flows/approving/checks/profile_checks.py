@@ -4,11 +4,11 @@
 from collections.abc import Iterator, Sequence
 
 from approver_gui.flows.approving.checks.record_checks import asked_facts
+from approver_gui.flows.approving.files.related_files import AttachedSheet, RelatedFiles
 from approver_gui.flows.approving.history_types import ClusterKey
 from approver_gui.flows.approving.profiles.options import PURPOSE_LABELS, purpose_of_operation
 from approver_gui.flows.approving.profiles.store import KeyProfile, ProfileStore, StoredProfile
 from approver_gui.flows.approving.record import values_of
-from approver_gui.flows.approving.related_files import AttachedSheet, RelatedFiles
 from approver_gui.payloads.formats import OPAQUE, Purpose, format_of_family
 from approver_gui.payloads.preview import urgent
 from approver_gui.signing.checks import Finding, Verdict, doubt, good, note, stop

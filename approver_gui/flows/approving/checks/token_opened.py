@@ -16,8 +16,12 @@ from typing import TYPE_CHECKING
 from approver_gui.errors import JournalError
 from approver_gui.flows.approving.checks.profile_checks import key_of, signed_requester
 from approver_gui.flows.approving.checks.reviews import REPEAT
+from approver_gui.flows.approving.files.related_files import (
+    AttachedSheet,
+    RelatedFiles,
+    question,
+)
 from approver_gui.flows.approving.record import AcceptedRequest
-from approver_gui.flows.approving.related_files import AttachedSheet, RelatedFiles, question
 from approver_gui.payloads.generic.plain_text import TEXT_SUMMARY
 from approver_gui.signing.checks import TOKEN_LIFE, Finding, Verdict, is_hsm_name, worst_verdict
 from approver_gui.signing.token_file import ServiceToken

@@ -13,9 +13,9 @@ from hashlib import sha256
 from pathlib import Path
 
 from approver_gui.errors import FileAccessError, JournalError, TokenFileError
+from approver_gui.flows.approving.files.stored_payloads import ReviewedPayloads
 from approver_gui.flows.approving.profiles.earlier_payloads import EarlierPayloads
 from approver_gui.flows.approving.record import OperationRecords, records_of
-from approver_gui.flows.approving.stored_payloads import ReviewedPayloads
 from approver_gui.flows.exchange.operation_names import labelled_id
 from approver_gui.flows.receipts.receipt import (
     SeenPayload,

@@ -14,7 +14,7 @@ from approver_gui.flows.exchange.rejection_reader import ListedFile
 from approver_gui.flows.gate.objections import Objection
 from approver_gui.flows.receipts.receipt_file import MAX_FILE_BYTES
 from approver_gui.flows.user_files import read_file
-from approver_gui.keys.roster import Roster
+from approver_gui.keys.team.roster import Roster
 from approver_gui.signing.messages import ApproverError
 from approver_gui.tokens.operation_file import parse_operation
 from approver_gui.tokens.sheet import OperationRequest

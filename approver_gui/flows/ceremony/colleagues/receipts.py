@@ -21,7 +21,7 @@ from approver_gui.flows.ceremony.operations.payload import FileSource, read_sour
 from approver_gui.flows.ceremony.operations.signatures import SignatureStore
 from approver_gui.flows.ceremony.receipts import ENDING
 from approver_gui.flows.ceremony.record import ID_DIGITS
-from approver_gui.flows.ceremony.signed_files import SignedFiles
+from approver_gui.flows.ceremony.signed.signed_files import SignedFiles
 from approver_gui.flows.cluster.cluster_identity import KnownClusters
 from approver_gui.flows.cluster.roster_file import earlier_rosters_folder, keep_roster_version
 from approver_gui.flows.cluster.roster_versions import RosterVersion, roster_versions
@@ -39,7 +39,7 @@ from approver_gui.flows.receipts.receipt_file import MAX_FILE_BYTES, ReceiptFile
 from approver_gui.flows.user_files import changing, read_file
 from approver_gui.journal import Entry, Fact, Journal
 from approver_gui.journal.events import JournalEvent
-from approver_gui.keys.roster import Roster, dump
+from approver_gui.keys.team.roster import Roster, dump
 from approver_gui.settings import AppFolders
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.messages import TokenFileError

@@ -6,10 +6,10 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 
 from approver_gui.flows.approving.draft_titles import title_in_name
-from approver_gui.flows.ceremony.late_rejections import executed_separately
 from approver_gui.flows.ceremony.model import Ceremony, CoordinatorState, LoggedIn, VoidReason
 from approver_gui.flows.ceremony.page.state import RequestRow
 from approver_gui.flows.ceremony.record import RecordedToken, index_of
+from approver_gui.flows.ceremony.rejections.late_rejections import executed_separately
 from approver_gui.flows.ceremony.reviews.replies import ReviewStatus, review_status
 from approver_gui.flows.ceremony.reviews.requests import ReviewRequests, needs_password
 from approver_gui.flows.ceremony.reviews.store import StoredRequest

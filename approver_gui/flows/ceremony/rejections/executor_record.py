@@ -30,7 +30,7 @@ from approver_gui.flows.receipts.receipt_file import RejectedFile
 from approver_gui.hsm.executor_protocol import ON_THE_HOST
 from approver_gui.hsm.requests import ListRejections, SendRejection
 from approver_gui.journal import Journal, JournalEvent
-from approver_gui.keys.roster import Roster
+from approver_gui.keys.team.roster import Roster
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.content import RejectionScope, rejection_scope
 from approver_gui.tokens.operation_file import in_envelope

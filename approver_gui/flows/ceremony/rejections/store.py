@@ -31,8 +31,8 @@ from approver_gui.flows.ceremony.rejections.unverified import (
 from approver_gui.flows.receipts.receipt_file import RejectedFile
 from approver_gui.flows.user_files import read_file, writing
 from approver_gui.journal import Journal, JournalEvent
-from approver_gui.keys.roster import Roster
-from approver_gui.keys.signers import attributed_to_signer
+from approver_gui.keys.team.roster import Roster
+from approver_gui.keys.team.signers import attributed_to_signer
 from approver_gui.signing.token_file import MAX_FILE_BYTES, ServiceToken
 from approver_gui.tokens import codec, operation_file, rejection, request_file
 from approver_gui.tokens.content import RejectionScope, rejection_scope

@@ -17,8 +17,8 @@ from approver_gui.flows.ceremony.record import CoordinatorIndex
 from approver_gui.flows.receipts.receipt_file import RejectedFile
 from approver_gui.flows.user_files import read_file, writing
 from approver_gui.journal import Journal, JournalEvent
-from approver_gui.keys.roster import Roster
-from approver_gui.keys.signers import as_typed
+from approver_gui.keys.team.roster import Roster
+from approver_gui.keys.team.signers import as_typed
 from approver_gui.tokens.content import RejectionScope, rejection_scope
 from approver_gui.tokens.rejection import MAX_FILE_BYTES, RejectionFile, parse_rejection
 

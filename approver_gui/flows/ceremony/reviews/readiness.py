@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from approver_gui.flows.ceremony.colleagues.listing import Colleagues
-from approver_gui.flows.ceremony.final_check import (
+from approver_gui.flows.ceremony.execution.final_check import (
     record_rejections,
     rejection_objections,
     unverified_objections,
@@ -15,12 +15,12 @@ from approver_gui.flows.ceremony.rejections.unverified import unverified_in
 from approver_gui.flows.ceremony.reviews.replies import ReviewStatus, review_status
 from approver_gui.flows.ceremony.reviews.requests import ReviewRequests, file_name
 from approver_gui.flows.ceremony.reviews.store import StoredRequest
-from approver_gui.flows.ceremony.signed_files import SignedFiles
+from approver_gui.flows.ceremony.signed.signed_files import SignedFiles
 from approver_gui.flows.exchange.operation_names import source_stem
 from approver_gui.flows.gate.collector import ReplyCollector
 from approver_gui.flows.gate.objections import Clearance, Objection
 from approver_gui.flows.receipts.receipt_file import RejectedFile
-from approver_gui.keys.roster import Roster
+from approver_gui.keys.team.roster import Roster
 from approver_gui.tokens.content import rejection_scope
 
 

@@ -3,7 +3,7 @@
 
 from contextlib import suppress
 
-from approver_gui.flows.approving.key_management import KeyManager
+from approver_gui.flows.approving.own_keys.key_management import KeyManager
 from approver_gui.keys.store import KeyStore, no_keyring
 from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.controls.panels import MessagePanel

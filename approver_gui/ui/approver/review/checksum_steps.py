@@ -12,8 +12,8 @@ from PySide6.QtWidgets import QMessageBox
 from approver_gui.errors import ApproverError
 from approver_gui.flows.approving.checks.checksums import ChecksumOrigin, ChecksumOutcome
 from approver_gui.flows.approving.checks.token_opened import TokenOpened
-from approver_gui.flows.approving.folder_search import HashingProgress
-from approver_gui.flows.approving.related_files import AttachedSheet
+from approver_gui.flows.approving.files.folder_search import HashingProgress
+from approver_gui.flows.approving.files.related_files import AttachedSheet
 from approver_gui.flows.approving.states import ChecksumCompared
 from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.approver.review.view import ReviewView

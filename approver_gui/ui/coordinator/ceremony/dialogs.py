@@ -11,10 +11,10 @@ from PySide6.QtWidgets import QCheckBox, QWidget
 
 from approver_gui.errors import ApproverError
 from approver_gui.flows.approving.code_exchange import CodeHandOut, left_out_message
+from approver_gui.flows.approving.files.related_files import AttachedSheet
 from approver_gui.flows.approving.overview import overview
-from approver_gui.flows.approving.related_files import AttachedSheet
 from approver_gui.flows.ceremony.batch import Batch, BatchStatus, save_together
-from approver_gui.flows.ceremony.final_check import FinalCheck
+from approver_gui.flows.ceremony.execution.final_check import FinalCheck
 from approver_gui.flows.ceremony.model import Ceremony
 from approver_gui.flows.ceremony.operation_folders import send_tokens
 from approver_gui.flows.ceremony.operations.kinds import SignPayload

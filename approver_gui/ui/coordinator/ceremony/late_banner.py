@@ -12,7 +12,8 @@ from PySide6.QtWidgets import QLineEdit, QWidget
 
 from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony.colleagues.receipts import ColleagueReceipts
-from approver_gui.flows.ceremony.late_rejections import (
+from approver_gui.flows.ceremony.model import LoggedIn
+from approver_gui.flows.ceremony.rejections.late_rejections import (
     LATE_ADVICE,
     MAX_CLOSING_REASON_CHARACTERS,
     LateRejection,
@@ -21,7 +22,6 @@ from approver_gui.flows.ceremony.late_rejections import (
     late_rejections,
     late_status,
 )
-from approver_gui.flows.ceremony.model import LoggedIn
 from approver_gui.flows.folder_timeout import (
     SilentFolderError,
     awaited_folders,

@@ -9,15 +9,15 @@ from PySide6.QtGui import QAction, QResizeEvent
 from PySide6.QtWidgets import QPushButton, QWidget
 
 from approver_gui.flows.ceremony.batch import BatchFileStatus, BatchStatus
-from approver_gui.flows.ceremony.late_rejections import (
-    LateRejection,
-    late_status,
-    late_verdict,
-)
 from approver_gui.flows.ceremony.model import Ceremony, CoordinatorState, ReadyToExecute
 from approver_gui.flows.ceremony.operations.kinds import SignPayload
 from approver_gui.flows.ceremony.page.execution_steps import is_vetoed, signable
 from approver_gui.flows.ceremony.page.status import NextAction
+from approver_gui.flows.ceremony.rejections.late_rejections import (
+    LateRejection,
+    late_status,
+    late_verdict,
+)
 from approver_gui.flows.ceremony.rejections.objections import rejected_by
 from approver_gui.flows.ceremony.sheets import token_words
 from approver_gui.flows.gate.objections import rejection_message

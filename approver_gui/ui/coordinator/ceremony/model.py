@@ -10,7 +10,7 @@ from PySide6.QtCore import QObject, Signal
 from PySide6.QtWidgets import QWidget
 
 from approver_gui.errors import ApproverError
-from approver_gui.flows.approving.related_files import AttachedSheet
+from approver_gui.flows.approving.files.related_files import AttachedSheet
 from approver_gui.flows.ceremony.coordinator import CoordinatorFlow
 from approver_gui.flows.ceremony.model import Ceremony
 from approver_gui.flows.ceremony.page.event_log import NewEvents

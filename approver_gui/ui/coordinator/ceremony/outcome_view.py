@@ -8,9 +8,10 @@ from PySide6.QtCore import Signal
 from PySide6.QtGui import QAction, QActionGroup
 from PySide6.QtWidgets import QMenu, QWidget
 
-from approver_gui.flows.approving.related_files import AttachedSheet
+from approver_gui.flows.approving.files.related_files import AttachedSheet
 from approver_gui.flows.ceremony.batch import Execution
-from approver_gui.flows.ceremony.late_rejections import LateRejection, late_verdict
+from approver_gui.flows.ceremony.execution.outcomes import result_detail
+from approver_gui.flows.ceremony.execution.via_executor import without_known_rejections
 from approver_gui.flows.ceremony.model import (
     Ceremony,
     Executed,
@@ -27,7 +28,6 @@ from approver_gui.flows.ceremony.operations.signatures import (
     artefact_name,
     propose_name,
 )
-from approver_gui.flows.ceremony.outcomes import result_detail
 from approver_gui.flows.ceremony.page.drive_copies import HandOverState
 from approver_gui.flows.ceremony.page.event_log import CeremonyEventLog
 from approver_gui.flows.ceremony.page.execution_steps import may_repeat
@@ -37,7 +37,7 @@ from approver_gui.flows.ceremony.page.status import (
     PageStatus,
 )
 from approver_gui.flows.ceremony.receipts import receipt_of
-from approver_gui.flows.ceremony.via_executor import without_known_rejections
+from approver_gui.flows.ceremony.rejections.late_rejections import LateRejection, late_verdict
 from approver_gui.text import grouped_hex
 from approver_gui.ui.controls.blocks import action_button
 from approver_gui.ui.controls.layouts import FlowLayout, clear, marked, vbox, widget_of

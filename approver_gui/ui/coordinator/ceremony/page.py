@@ -17,12 +17,16 @@ from PySide6.QtGui import QAction, QKeySequence, QResizeEvent, QShortcut
 from PySide6.QtWidgets import QPushButton, QWidget
 
 from approver_gui.flows.ceremony.batch import Batch, Execution, overview
-from approver_gui.flows.ceremony.late_rejections import LateRejection, late_status, late_verdict
 from approver_gui.flows.ceremony.model import Ceremony, CoordinatorState, Executed, LoggedIn
 from approver_gui.flows.ceremony.page.headlines import headline
 from approver_gui.flows.ceremony.page.importing import File
 from approver_gui.flows.ceremony.page.state import CeremonyPageState, RequestRow
 from approver_gui.flows.ceremony.page.status import PageStatus
+from approver_gui.flows.ceremony.rejections.late_rejections import (
+    LateRejection,
+    late_status,
+    late_verdict,
+)
 from approver_gui.flows.user_files import media
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import say

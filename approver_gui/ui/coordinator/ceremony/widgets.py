@@ -12,14 +12,9 @@ from PySide6.QtCore import QRectF, Qt, QTimer, Signal
 from PySide6.QtGui import QAction, QColor, QPainter, QPaintEvent, QResizeEvent, QShowEvent
 from PySide6.QtWidgets import QLayout, QPushButton, QSizePolicy, QWidget
 
+from approver_gui.flows.approving.files.related_files import AttachedSheet
 from approver_gui.flows.approving.overview import overview
-from approver_gui.flows.approving.related_files import AttachedSheet
 from approver_gui.flows.ceremony.batch import Execution
-from approver_gui.flows.ceremony.late_rejections import (
-    LateRejection,
-    late_status,
-    late_verdict,
-)
 from approver_gui.flows.ceremony.model import CoordinatorState, Deadline
 from approver_gui.flows.ceremony.page.drive_copies import HandOverState
 from approver_gui.flows.ceremony.page.event_log import CeremonyEventLog
@@ -28,6 +23,11 @@ from approver_gui.flows.ceremony.page.status import (
     OpenProblem,
     PageStatus,
     PersonStatus,
+)
+from approver_gui.flows.ceremony.rejections.late_rejections import (
+    LateRejection,
+    late_status,
+    late_verdict,
 )
 from approver_gui.flows.exchange.watched_folder import FolderContent, FolderState
 from approver_gui.payloads.display import CONTENT_NOT_SHOWN

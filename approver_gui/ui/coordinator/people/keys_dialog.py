@@ -36,8 +36,8 @@ from approver_gui.ui.controls.panels import (
 from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.widgets import CheckBox, Icon, Label, button, safe_button_text
 from approver_gui.ui.coordinator.context import CoordinatorContext
+from approver_gui.ui.coordinator.fields import first_lines
 from approver_gui.ui.coordinator.people.people_dialogs import TrustedKeyPanel
-from approver_gui.ui.coordinator.setup.change_page import first_lines
 
 MAX_WAITING_ROWS = 6
 NAME_CHARACTERS = 10

@@ -15,7 +15,7 @@ from approver_gui.hsm.answers import (
     User,
 )
 from approver_gui.hsm.types import KeyClass
-from approver_gui.keys.roster import RosterUser
+from approver_gui.keys.team.roster import RosterUser
 from approver_gui.text import local_time
 from approver_gui.ui.controls.tables import Column, Table, verdict_column
 from approver_gui.ui.controls.theme import tr, translate, window_text

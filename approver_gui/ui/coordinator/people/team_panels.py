@@ -8,7 +8,7 @@ from approver_gui.flows.people.overview import PeopleOverview, QuorumStatus
 from approver_gui.flows.people.persons import person_label
 from approver_gui.flows.user_files import portable_file_name, write_file
 from approver_gui.hsm.types import KeyClass, Role
-from approver_gui.keys.roster import RosterUser
+from approver_gui.keys.team.roster import RosterUser
 from approver_gui.text import first_words
 from approver_gui.ui.controls.blocks import Disclosure, MoreMenu, Rule
 from approver_gui.ui.controls.dialogs import (

@@ -13,10 +13,8 @@ from approver_gui.flows.ceremony.model import CoordinatorState, SignedOut
 from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
 from approver_gui.flows.cluster.known_keys import KnownKeys
 from approver_gui.flows.cluster.restores import latest_restore
-from approver_gui.flows.people.overview import PeopleOverview, people_overview
-from approver_gui.flows.people.policy import open_change_request
-from approver_gui.flows.setup.key_doubts import KeyDoubt, confirm_key, open_doubts
-from approver_gui.flows.setup.leftover_accounts import (
+from approver_gui.flows.people.key_doubts import KeyDoubt, confirm_key, open_doubts
+from approver_gui.flows.people.leftover_accounts import (
     NO_FINDINGS,
     OtherAccount,
     RestoreFindings,
@@ -25,14 +23,15 @@ from approver_gui.flows.setup.leftover_accounts import (
     recorded_accounts,
     restore_findings,
 )
+from approver_gui.flows.people.overview import PeopleOverview, people_overview
+from approver_gui.flows.people.policy import open_change_request
 from approver_gui.journal import Entry
-from approver_gui.keys.roster import Roster
+from approver_gui.keys.team.roster import Roster
 from approver_gui.ui.controls.dialogs import TaskDialog
 from approver_gui.ui.controls.layouts import FlowLayout, vbox
 from approver_gui.ui.controls.theme import tr
 from approver_gui.ui.controls.widgets import button, safe_button_text
 from approver_gui.ui.coordinator.context import CoordinatorContext
-from approver_gui.ui.coordinator.setup.people_stops import doubt_answers
 
 
 @dataclass(frozen=True, slots=True)
@@ -151,3 +150,12 @@ class WarningAnswers(QWidget):
             self.answered.emit()
 
         dialog.open_for(record)
+
+
+def doubt_answers(doubt: KeyDoubt) -> tuple[str, str]:
+    """Return the labels of the buttons that confirm a key and that register its user again."""
+    name = safe_button_text(doubt.username)
+    confirm = tr("{user} has the same words")
+    if doubt.replaced_at:
+        confirm = tr("The cluster has the present key of {user}")
+    return confirm.format(user=name), tr("Register {user} again").format(user=name)

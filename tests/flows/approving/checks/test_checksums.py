@@ -10,7 +10,7 @@ import pytest
 from approver_gui.errors import RefusedError
 from approver_gui.flows.approving.checks.checksums import ChecksumOrigin, ChecksumOutcome
 from approver_gui.flows.approving.checks.preconditions import UnseenConsent, is_content_unseen
-from approver_gui.flows.approving.related_files import preview_for
+from approver_gui.flows.approving.files.related_files import preview_for
 from approver_gui.journal import JournalEvent
 from approver_gui.payloads.formats import Purpose
 from approver_gui.payloads.preview import MAX_DRAWN_BYTES, Coverage

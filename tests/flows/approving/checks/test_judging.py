@@ -10,8 +10,8 @@ import pytest
 
 from approver_gui.errors import RefusedError
 from approver_gui.flows.approving.checks.record_checks import asked_facts
+from approver_gui.flows.approving.files.related_files import question
 from approver_gui.flows.approving.flow import TokenOpened
-from approver_gui.flows.approving.related_files import question
 from approver_gui.signing.checks import Verdict
 from approver_gui.tokens.sheet import SheetCluster, SheetKey
 from tests.builders import (

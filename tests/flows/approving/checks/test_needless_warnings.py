@@ -7,7 +7,7 @@ from datetime import timedelta
 import pytest
 
 from approver_gui.errors import RefusedError
-from approver_gui.flows.approving.batch_review import BatchReview
+from approver_gui.flows.approving.batch.batch_review import BatchReview
 from approver_gui.flows.approving.checks.correction_checks import QUESTION, finding_about
 from approver_gui.flows.approving.overview import operation_facts
 from approver_gui.flows.approving.states import PendingSignature, TokenSigned

@@ -8,7 +8,7 @@ from datetime import timedelta
 import pytest
 
 from approver_gui.errors import RefusedError, TokenFileError
-from approver_gui.flows.approving.batch_review import BatchReview
+from approver_gui.flows.approving.batch.batch_review import BatchReview
 from approver_gui.flows.approving.checks.preconditions import UnseenConsent
 from approver_gui.flows.approving.code_exchange import answer_to, content_of
 from approver_gui.flows.approving.states import PendingSignature, TokenSigned

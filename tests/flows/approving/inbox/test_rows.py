@@ -8,7 +8,7 @@ from datetime import timedelta
 
 import pytest
 
-from approver_gui.flows.approving.batches import save_all
+from approver_gui.flows.approving.batch.batches import save_all
 from approver_gui.flows.approving.code_exchange import answer_to, stored_answer
 from approver_gui.flows.approving.inbox.chosen_files import with_batch_folders
 from approver_gui.flows.approving.inbox.rows import close_row

@@ -7,7 +7,7 @@ from datetime import timedelta
 import pytest
 
 from approver_gui.flows.approving.history_types import Comparison
-from approver_gui.flows.approving.key_management import KeyManager
+from approver_gui.flows.approving.own_keys.key_management import KeyManager
 from approver_gui.tokens.sheet import SheetCluster, SheetKey
 from tests.cases import cases
 from tests.flows.approving.history import (

@@ -10,8 +10,8 @@ from pathlib import Path
 import pytest
 
 from approver_gui.errors import TokenFileError
-from approver_gui.flows.approving.folder_search import collect_related_files, with_payload
-from approver_gui.flows.approving.related_files import question, recorded_question
+from approver_gui.flows.approving.files.folder_search import collect_related_files, with_payload
+from approver_gui.flows.approving.files.related_files import question, recorded_question
 from approver_gui.flows.exchange.nearby_files import MOST_FILES, MOST_READ
 from approver_gui.payloads.preview import MAX_DRAWN_BYTES, MOST_COMPARED
 from approver_gui.tokens.sheet import PayloadFacts, SheetCluster, SheetKey

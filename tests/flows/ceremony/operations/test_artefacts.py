@@ -7,10 +7,10 @@ import pytest
 from cryptography import x509
 
 from approver_gui.errors import RefusedError
+from approver_gui.flows.ceremony.execution.outcomes import outcome
 from approver_gui.flows.ceremony.operations.kinds import KeyName, SignPayload
 from approver_gui.flows.ceremony.operations.payload import of_data
 from approver_gui.flows.ceremony.operations.signatures import OutputForm, content, propose_name
-from approver_gui.flows.ceremony.outcomes import outcome
 from approver_gui.flows.ceremony.reviews.requests import RequestStore, ReviewRequests
 from approver_gui.hsm.answers import Signature
 from approver_gui.hsm.requests import GenerateKeyPair, GenerateToken, Sign

@@ -25,7 +25,7 @@ from approver_gui.flows.ceremony.operations.kinds import (
 from approver_gui.flows.cluster.cluster_state import ClusterState, roster_with_cluster
 from approver_gui.hsm.types import Role, Service
 from approver_gui.keys.algorithms import KeyKind
-from approver_gui.keys.roster import Roster
+from approver_gui.keys.team.roster import Roster
 from approver_gui.tokens.voters import Policy
 from tests.flows.ceremony.cluster_states import (
     CRYPTO_USER,

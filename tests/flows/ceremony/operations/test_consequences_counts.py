@@ -33,7 +33,7 @@ from approver_gui.flows.ceremony.operations.kinds import (
 from approver_gui.flows.cluster.cluster_state import ClusterState
 from approver_gui.flows.cluster.known_keys import KeyListing, KeyRecord, KnownKeys
 from approver_gui.hsm.types import Role, Service
-from approver_gui.keys.roster import Roster, RosterUser
+from approver_gui.keys.team.roster import Roster, RosterUser
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence
 from approver_gui.tokens.policy import PolicyApprover, QuorumPolicy

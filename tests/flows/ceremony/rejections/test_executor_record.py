@@ -22,7 +22,7 @@ from approver_gui.flows.cluster.cluster_identity import ClusterPurpose, Colour, 
 from approver_gui.flows.receipts.receipt_file import RejectedFile
 from approver_gui.hsm.requests import ListRejections, SendRejection
 from approver_gui.journal import Journal, JournalEvent
-from approver_gui.keys.roster import Roster, RosterUser
+from approver_gui.keys.team.roster import Roster, RosterUser
 from approver_gui.text import say
 from approver_gui.tokens import request_file
 from approver_gui.tokens.content import RejectionScope, rejection_scope
@@ -30,7 +30,7 @@ from approver_gui.tokens.operation_file import in_envelope
 from approver_gui.tokens.sheet import SheetCluster
 from tests.builders import NOW
 from tests.flows.approving.operation import CREATE_USER, a_sheet, key_token
-from tests.flows.evidence.receipt_builders import a_rejection, private_key_of
+from tests.flows.receipts.receipt_builders import a_rejection, private_key_of
 from tests.keys.stand_ins import Clock
 
 SHEET = a_sheet(key_token())

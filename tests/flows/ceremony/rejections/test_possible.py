@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from approver_gui.errors import RefusedError
-from approver_gui.flows.ceremony.final_check import final_check, new_rejections
+from approver_gui.flows.ceremony.execution.final_check import final_check, new_rejections
 from approver_gui.flows.ceremony.model import Executed
 from approver_gui.flows.ceremony.operation_folders import send_tokens
 from approver_gui.flows.ceremony.page.importing import FileToImport, import_files

@@ -3,7 +3,7 @@
 
 import pytest
 
-from approver_gui.flows.approving.key_management import KeyManager
+from approver_gui.flows.approving.own_keys.key_management import KeyManager
 from approver_gui.journal import Journal
 from approver_gui.keys.cards.smart_cards import SmartCardKey
 from approver_gui.keys.store import Protection

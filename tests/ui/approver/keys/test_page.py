@@ -13,7 +13,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QLineEdit, QMessageBox, QProgressBar, QPushButton
 
 from approver_gui.errors import ApproverError
-from approver_gui.flows.approving.key_management import GivenKey, KeyBackupFile
+from approver_gui.flows.approving.own_keys.key_management import GivenKey, KeyBackupFile
 from approver_gui.keys.cards.inserted import Card, CardKey
 from approver_gui.keys.cards.smart_cards import SmartCardKeys
 from approver_gui.keys.pem import parse_public_pem
@@ -33,8 +33,11 @@ from approver_gui.ui.approver.keys.page import KeysPage
 from approver_gui.ui.controls.blocks import Disclosure
 from approver_gui.ui.controls.dialogs import SecretField, TaskDialog
 from approver_gui.ui.controls.panels import MessageBar, Panel
-from approver_gui.ui.controls.passphrase_dialog import PassphraseDialog
-from approver_gui.ui.controls.password_fields import NewPassphraseField, ProtectionChoice
+from approver_gui.ui.controls.passwords.passphrase_dialog import PassphraseDialog
+from approver_gui.ui.controls.passwords.password_fields import (
+    NewPassphraseField,
+    ProtectionChoice,
+)
 from approver_gui.ui.coordinator.fields import NewHsmPasswordField
 from tests.flows.harness import pem_of
 from tests.keys.stand_ins import OTHER_PASSPHRASE, PASSPHRASE, another_key, openssl, secret

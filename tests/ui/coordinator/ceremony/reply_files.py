@@ -4,7 +4,7 @@
 import json
 from base64 import b64encode
 
-from approver_gui.keys.signers import signature_over
+from approver_gui.keys.team.signers import signature_over
 from approver_gui.tokens import rejection, request_file
 from approver_gui.tokens.operation_file import encoding
 from tests.hsm.approvers import key_of

@@ -22,7 +22,7 @@ from approver_gui.flows.ceremony.page.event_log import (
     new_events,
 )
 from approver_gui.flows.ceremony.page.importing import FileToImport, import_files
-from approver_gui.keys.roster import dump
+from approver_gui.keys.team.roster import dump
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.token_file import MAX_FILE_BYTES
 from approver_gui.text import say

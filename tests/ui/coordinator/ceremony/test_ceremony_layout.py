@@ -16,7 +16,7 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
-from approver_gui.keys.roster import dump
+from approver_gui.keys.team.roster import dump
 from approver_gui.ui.coordinator.ceremony.page import CeremonyPage
 from tests.flows.cluster_harness import a_roster
 from tests.hsm.approvers import approved_sheet

@@ -4,7 +4,7 @@
 import pytest
 
 from approver_gui.errors import RefusedError
-from approver_gui.keys.signers import signature_over
+from approver_gui.keys.team.signers import signature_over
 from approver_gui.text import say
 from approver_gui.tokens import rejection
 from approver_gui.ui.controls.worker import Timer

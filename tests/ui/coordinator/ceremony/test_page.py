@@ -19,7 +19,7 @@ from approver_gui.flows.user_files import unreadable
 from approver_gui.hsm.answers import Signature
 from approver_gui.hsm.requests import GenerateToken, Sign
 from approver_gui.hsm.types import Role
-from approver_gui.keys.roster import dump
+from approver_gui.keys.team.roster import dump
 from approver_gui.text import to_pgp_words
 from approver_gui.ui.coordinator.ceremony.dialogs import (
     ContentDialog,

@@ -12,13 +12,14 @@ import pytest
 from PySide6.QtWidgets import QApplication, QLabel, QMessageBox
 
 from approver_gui.coins.transactions import finish_transaction, key_addresses
+from approver_gui.features.certificates.root_ca import CaFolder
+from approver_gui.features.certificates.ui.certificate_dialogs import CreateRootDialog
 from approver_gui.flows.approving.code_exchange import CodeContent
 from approver_gui.flows.ceremony.operations.kinds import KeyKind
 from approver_gui.flows.ceremony.operations.payload import looks_like_transaction
-from approver_gui.flows.certificates.root_ca import CaFolder
 from approver_gui.flows.cluster.cluster_state import KeyName
 from approver_gui.hsm.requests import GenerateToken, Sign
-from approver_gui.keys.signers import signature_of, signature_over
+from approver_gui.keys.team.signers import signature_of, signature_over
 from approver_gui.qr.parcel import SignedAnswer
 from approver_gui.text import to_pgp_words
 from approver_gui.tokens import codec, rejection
@@ -34,7 +35,6 @@ from approver_gui.ui.coordinator.ceremony.dialogs import (
 from approver_gui.ui.coordinator.ceremony.forms.operation_forms import KeyChoice
 from approver_gui.ui.coordinator.ceremony.forms.transaction_form import ConfirmStopDialog
 from approver_gui.ui.coordinator.ceremony.stages.hand_over import ReceiptCodeDialog
-from approver_gui.ui.coordinator.certificates.certificate_dialogs import CreateRootDialog
 from approver_gui.ui.coordinator.cluster.address_dialog import AddressDialog
 from approver_gui.ui.coordinator.controller import TEAM
 from approver_gui.ui.coordinator.window import EndSessionDialog

@@ -8,7 +8,7 @@ import pytest
 from approver_gui.flows.ceremony.model import SignedOut
 from approver_gui.flows.people.roster import RosterChanges
 from approver_gui.journal import JournalEvent
-from approver_gui.keys.roster import dump
+from approver_gui.keys.team.roster import dump
 from approver_gui.tokens.voters import Policy
 from approver_gui.ui.coordinator.controller import TEAM
 from approver_gui.ui.coordinator.people.keys_dialog import PublicKeysDialog

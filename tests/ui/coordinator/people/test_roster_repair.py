@@ -7,16 +7,16 @@ import pytest
 from PySide6.QtWidgets import QCheckBox
 
 from approver_gui.errors import ApproverError
+from approver_gui.features.setup.ui.people_form import PeopleChangeDialog
 from approver_gui.flows.cluster.cluster_identity import cluster_of
 from approver_gui.journal import JournalEvent
-from approver_gui.keys.roster import RosterUser, dump, present_terms, terms_of
+from approver_gui.keys.team.roster import RosterUser, dump, present_terms, terms_of
 from approver_gui.signing.messages import say
 from approver_gui.tokens.policy import change_of, parse
 from approver_gui.tokens.voters import Policy
 from approver_gui.ui.controls.dialogs import TaskDialog
 from approver_gui.ui.coordinator.people.missing_roster import NoRosterDialog
 from approver_gui.ui.coordinator.people.people_dialogs import PolicyDialog
-from approver_gui.ui.coordinator.people.people_form import PeopleChangeDialog
 from approver_gui.ui.coordinator.people.roster_repair import RosterRepairDialog
 from approver_gui.ui.coordinator.people.team_page import TeamPage
 from approver_gui.ui.coordinator.people.warnings_panel import WarningAnswers

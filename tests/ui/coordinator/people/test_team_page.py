@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QPushButton
 
 from approver_gui.flows.people.overview import PeopleOverview
 from approver_gui.flows.people.roster import RosterReview
-from approver_gui.keys.roster import Roster, RosterUser, changes, dump, parse
+from approver_gui.keys.team.roster import Roster, RosterUser, changes, dump, parse
 from approver_gui.text import to_pgp_words
 from approver_gui.tokens.voters import Policy
 from approver_gui.ui.coordinator.people.people_dialogs import (

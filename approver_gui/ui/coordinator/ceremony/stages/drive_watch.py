@@ -10,7 +10,7 @@ from typing import NamedTuple
 from PySide6.QtCore import QObject, Signal
 
 from approver_gui.errors import JournalError
-from approver_gui.flows.ceremony.final_check import new_rejections
+from approver_gui.flows.ceremony.execution.final_check import new_rejections
 from approver_gui.flows.ceremony.model import CoordinatorState, LoggedIn
 from approver_gui.flows.ceremony.operation_folders import (
     FoundFolders,
@@ -31,7 +31,7 @@ from approver_gui.flows.exchange.watched_folder import Files, FolderContent, Fol
 from approver_gui.flows.folder_timeout import watching
 from approver_gui.flows.gate.collector import Baselines, ReplyCollector
 from approver_gui.flows.user_files import drive_name
-from approver_gui.keys.roster import Roster
+from approver_gui.keys.team.roster import Roster
 from approver_gui.tokens.documents import may_be_rejection
 from approver_gui.ui.controls.worker import Worker
 from approver_gui.ui.coordinator.context import POLL_MS, CoordinatorContext, FolderWatch

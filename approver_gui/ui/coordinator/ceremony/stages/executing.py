@@ -10,7 +10,7 @@ from PySide6.QtCore import Signal
 
 from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony.batch import Batch, BatchStep
-from approver_gui.flows.ceremony.final_check import FinalCheck
+from approver_gui.flows.ceremony.execution.final_check import FinalCheck
 from approver_gui.flows.ceremony.model import Ceremony
 from approver_gui.flows.ceremony.page.event_log import CeremonyEventLog
 from approver_gui.flows.ceremony.page.execution_steps import (

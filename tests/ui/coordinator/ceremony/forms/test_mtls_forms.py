@@ -6,7 +6,7 @@ from dataclasses import replace
 import pytest
 
 from approver_gui.flows.ceremony.operations.admin import RemoveMfaOperation
-from tests.cluster.certificate_builders import Ca, certificates
+from tests.features.setup.cluster.certificate_builders import Ca, certificates
 from tests.ui.base_driver import type_twice
 from tests.ui.coordinator.shown_pages import OperationPageDriver
 from tests.ui.findings import texts
