@@ -4,21 +4,16 @@
 import json
 import os
 import subprocess
-import sys
 from collections.abc import Mapping
 from contextlib import suppress
-from pathlib import Path
 
 from approver_gui.errors import RefusedError
 from approver_gui.settings import Settings
+from approver_gui.system import child_python
 from approver_gui.text import say
 
 _DISPLAY_VARIABLE = "APPROVER_PRACTICE_DISPLAY"
 _DISPLAY_SETTINGS = ("language", "appearance", "text_size")
-_START = (
-    "import json, runpy, sys; sys.path[:] = json.loads(sys.argv.pop(1));"
-    " runpy.run_module('approver_gui', run_name='__main__')"
-)
 
 
 def display_settings(settings: Settings, environ: Mapping[str, str]) -> Settings:
@@ -35,12 +30,10 @@ class PracticeProcess:
     """A running ``approver-gui --practice``. It inherits this process's network block."""
 
     def __init__(self, settings: Settings) -> None:
-        root = Path(__file__).parents[2]
-        search_path = [*(entry for entry in sys.path if Path(entry).is_absolute()), str(root)]
         display = json.dumps({name: getattr(settings, name) for name in _DISPLAY_SETTINGS})
         try:
             self._process = subprocess.Popen(  # noqa: S603  our own package
-                [sys.executable, "-ISBc", _START, json.dumps(search_path), "--practice"],
+                [*child_python("approver_gui"), "--practice"],
                 stdin=subprocess.DEVNULL,
                 env={**os.environ, _DISPLAY_VARIABLE: display},
             )

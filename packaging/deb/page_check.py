@@ -27,6 +27,7 @@ from PySide6.QtWidgets import QApplication, QLabel, QMessageBox
 
 from approver_gui import dependencies, launcher
 from approver_gui.features.setup.planning.draft import ClusterLocation
+from approver_gui.features.ui.coordinator_features import CoordinatorFeatures
 from approver_gui.flows.ceremony.model import LoggedIn
 from approver_gui.settings import AppFolders
 from approver_gui.ui.approver.window import ApproverController
@@ -135,7 +136,8 @@ def _pages(window: BaseWindow, login: tuple[str, str] | None, token: Path | None
             for inner in range(tabs.count()):
                 yield f"{title} / {tabs.tabText(inner)}", partial(tabs.asked.emit, inner)
         if index == SETUP and isinstance(controller, CoordinatorController):
-            setup = controller.setup
+            (features,) = controller.findChildren(CoordinatorFeatures)
+            setup = features.setup
             yield f"{title} / Progress", partial(setup.stack.setCurrentWidget, setup.progress)
             yield f"{title} / Plan", partial(setup.stack.setCurrentWidget, setup.plan)
             for where in ClusterLocation:

@@ -313,7 +313,7 @@ def show_plan(camera: Camera, folder: Path, settings: Settings) -> None:
     )
     coordinator.context.settings = settings
     coordinator.controller.select_page(SETUP)
-    setup = coordinator.controller.setup
+    setup = coordinator.features.setup
     camera.driver.wait(lambda: setup.stack.currentWidget() is setup.plan, "the Plan page")
     camera.driver.settle(coordinator.context)
     draft = setup.plan.draft.with_person("sam", Role.ADMIN).with_purpose(Purpose.PAYMENTS)
@@ -439,15 +439,15 @@ class CeremonyTour:
         self.camera.take("operation", self.coordinator)
         write_ca_folder(ca_folder := self.session.folder / "example-root-ca", _now())
         controller.select_page(CERTIFICATES)
-        controller.certificates.open_folder(ca_folder)
-        self._wait(lambda: controller.certificates.ca)
-        controller.certificates.issued.view.choose(0)
+        self.guide.features.certificates.open_folder(ca_folder)
+        self._wait(lambda: self.guide.features.certificates.ca)
+        self.guide.features.certificates.issued.view.choose(0)
         self.camera.take("certificates", self.coordinator)
         self._show_certificate_form()
 
     def _show_certificate_form(self) -> None:
         write_csr(csr := self.session.folder / "portal.example.com.csr")
-        self._click(self.guide.controller.certificates.issue)
+        self._click(self.guide.features.certificates.issue)
         dialog = self.driver.dialog(self.coordinator, IssueCertificateDialog)
         dialog.key.setCurrentIndex(0)
         dialog.file.take(csr)

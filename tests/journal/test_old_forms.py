@@ -6,7 +6,9 @@ import pytest
 from approver_gui.features.setup.cluster.chains import Proof
 from approver_gui.journal import Journal, examine
 from approver_gui.payloads.formats import Purpose
-from approver_gui.tokens.sheet import SIGN_TRANSACTION
+from approver_gui.tokens.operation_kinds import (
+    SIGN_TRANSACTION,
+)
 from tests.journal.builders import a_journal, clock
 
 PAYMENT = {"payload_facts": ("sum:EUR=5", "who pays=ACME")}

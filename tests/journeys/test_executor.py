@@ -90,7 +90,7 @@ def test_file_is_signed_from_the_connection_form_to_the_receipt(coordinator, exe
     assert ours.signature == theirs.signature
 
     coordinator.press(outcome.report)
-    report = stage.controller.evidence.done.report.paper.toPlainText()
+    report = stage.controller.features.evidence.done.report.paper.toPlainText()
     assert str(REHEARSAL) in report
 
 

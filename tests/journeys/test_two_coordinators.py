@@ -46,7 +46,7 @@ def evidence(desk):
     """Open the Evidence tab, and return its text and its rows."""
     desk.window.select_page(EVIDENCE)
     desk.poll()
-    return desk.user.text, desk.window.controller.evidence.done.rows.rowCount()
+    return desk.user.text, desk.window.controller.features.evidence.done.rows.rowCount()
 
 
 def edit_receipt(office, **fields):
@@ -307,7 +307,7 @@ def test_signature_under_a_replaced_policy_is_marked_everywhere(office, in_windo
     assert office.south.send(PAY, in_window=in_window, reason="It is urgent").signatures == 1
     if in_window:
         evidence(office.north)
-        rows = office.north.window.controller.evidence.done.rows
+        rows = office.north.window.controller.features.evidence.done.rows
         cells = (
             rows.index(at, column).data()
             for at in range(rows.rowCount())

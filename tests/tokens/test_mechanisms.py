@@ -9,14 +9,17 @@ import pytest
 from approver_gui.errors import RefusedError
 from approver_gui.flows.ceremony.operations.payload import of_data
 from approver_gui.tokens.mechanisms import Hash, Mechanism
-from approver_gui.tokens.sheet import ARGUMENTS, PayloadFacts, check_operation, check_sheet
+from approver_gui.tokens.operation_kinds import (
+    KINDS,
+)
+from approver_gui.tokens.sheet import PayloadFacts, check_operation, check_sheet
 from tests.flows.approving.operation import a_sheet, key_token
 
 
 def marks(values, size):
     """Return the marks of check S5 for a request and for a token with these arguments."""
     token = key_token()
-    arguments = tuple(zip(ARGUMENTS["sign"], values, strict=True))
+    arguments = tuple(zip(KINDS["sign"].arguments, values, strict=True))
     sheet = a_sheet(token, bytes(size), arguments=arguments)
     findings = (
         *check_operation(sheet, PayloadFacts.HASHED),

@@ -15,6 +15,9 @@ from approver_gui.tokens import operation_file
 from approver_gui.tokens import sheet as sheets
 from approver_gui.tokens.approval_count import SheetCount, merged, with_sheet
 from approver_gui.tokens.content import content_facts, content_fields
+from approver_gui.tokens.operation_kinds import (
+    KINDS,
+)
 from approver_gui.tokens.sheet import PayloadFacts, SheetKey, SheetSignature
 from approver_gui.tokens.voters import Approver, MistakeKind, Policy, SigningMistake, role_for
 from tests.builders import (
@@ -143,7 +146,7 @@ SHEET_CASES = {
         sheets.approved_before(NOW),
     ],
     "operations": lambda: {
-        name: (sheets.SERVICES[name], names) for name, names in sheets.ARGUMENTS.items()
+        name: (kind.service, kind.arguments) for name, kind in KINDS.items()
     },
     "parts": lambda: [(it.part, it.parts, it.shared_arguments) for it in (SHEET, PART)],
     "issued together": lambda: {

@@ -6,7 +6,6 @@ need no login, and changes nothing. A refusal counts as a correctly parsed respo
 documents that the request works without a login.
 """
 
-import sys
 from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import datetime
@@ -35,7 +34,7 @@ from approver_gui.hsm.requests import DescribeHsms, ListQuorumValues, ListUsers
 from approver_gui.hsm.tool_host import TimeLimits, ToolCommandLine
 from approver_gui.hsm.transcript import Transcript
 from approver_gui.signing.checks import TOKEN_LIFE
-from approver_gui.system import typed_path
+from approver_gui.system import child_python, typed_path
 from approver_gui.text import safe_text, say
 
 FORMAT = "approver-gui/hsm-check/1"
@@ -43,7 +42,6 @@ GOOD = "good"
 REFUSED = "refused"
 WRONG = "wrong"
 LEFT_OUT = "left out"
-_OUR_FOLDER = Path(__file__).parents[3]
 _MOST_SHOWN = 8
 
 
@@ -252,11 +250,8 @@ def _tool(options: HsmCheckOptions) -> ToolCommandLine:
             ),
             say("Create the cluster first: approver-gui cluster new --state FILE"),
         )
-    # Set PYTHONPATH explicitly: the driver does not pass on the environment, and Approver GUI
-    # may not be installed.
-    ours = ("/usr/bin/env", f"PYTHONPATH={_OUR_FOLDER}", sys.executable)
-    module = ("-m", "approver_gui.hsm.embedded", "--state", str(state))
-    return ToolCommandLine(command=(*ours, *module), cluster_id=options.cluster_id)
+    command = (*child_python("approver_gui.hsm.embedded"), "--state", str(state))
+    return ToolCommandLine(command=command, cluster_id=options.cluster_id)
 
 
 # --- Output ---

@@ -30,10 +30,11 @@ from approver_gui.features.evidence.history import (
     PastPolicyChange,
     transaction_ceremonies,
 )
+from approver_gui.features.evidence.past_reports import report_of
 from approver_gui.features.evidence.period import ExportPeriod, PeriodJournals, PeriodRow
 from approver_gui.features.evidence.rehearsals import Rehearsals, rehearsals_message
 from approver_gui.features.evidence.rejections import PastRequest, unverified_at_execution
-from approver_gui.features.evidence.report import ReportContext, Section, Translate, report_of
+from approver_gui.features.evidence.report import ReportContext, Section, Translate
 from approver_gui.features.evidence.report_html import report_html
 from approver_gui.filesystem import (
     TEMPORARY_PREFIX,

@@ -65,7 +65,9 @@ from approver_gui.journal import Entry, Journal, JournalEvent, archives_of, summ
 from approver_gui.parsing.text import moment
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, say, utc
-from approver_gui.tokens.sheet import WITH_PAYLOAD
+from approver_gui.tokens.operation_kinds import (
+    WITH_PAYLOAD,
+)
 
 # --- Earlier runs, as recorded in the journal ---
 

@@ -6,14 +6,10 @@ anyway, and the token cannot be derived from it. It never includes the approval 
 approvals or the resulting signature, which may be valuable. It gives the signature's SHA-256
 instead, so that a file can be compared. The HTML page is self-contained, escapes all text and
 prints as displayed.
-
-A report on an earlier run is based only on the journal, and nothing is verified again. A
-separate section lists what the journal cannot show.
 """
 
 import hashlib
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from itertools import chain
@@ -21,15 +17,9 @@ from itertools import chain
 from approver_gui.errors import KeyStoreError
 from approver_gui.features.evidence.history import (
     EXECUTED,
-    EXECUTED_OUTCOMES,
-    JournalledCeremony,
-    JournalledOutcome,
-    PastExecution,
-    PastPolicyChange,
 )
 from approver_gui.features.evidence.rejections import (
     PastRejection,
-    PastRequest,
     ceremony_rejections,
     unverified_at_execution,
 )
@@ -37,7 +27,6 @@ from approver_gui.flows.ceremony.collecting import ID_DIGITS
 from approver_gui.flows.ceremony.model import (
     Ceremony,
     Collecting,
-    DeadlineSource,
     DirectOperation,
     Executed,
     OutcomeUnknown,
@@ -56,7 +45,6 @@ from approver_gui.flows.ceremony.rejections.objections import (
     token_only_message,
 )
 from approver_gui.flows.ceremony.sheets import question
-from approver_gui.flows.cluster.cluster_selection import CLUSTER
 from approver_gui.journal import Entry, Fact, JournalEvent
 from approver_gui.keys.pem import public_der
 from approver_gui.keys.team.roster import Roster
@@ -71,7 +59,6 @@ from approver_gui.text import (
     utc,
 )
 from approver_gui.tokens.findings import VERDICT_LABELS
-from approver_gui.tokens.sheet import SIGN_TRANSACTION, WITH_PAYLOAD
 from approver_gui.tokens.statements import records
 
 REHEARSAL = say("embedded cluster (for rehearsals, not an HSM)")
@@ -129,24 +116,10 @@ class Report:
 Rows = Iterable[tuple[Sentence, Value]]
 
 
-def report_of(execution: PastExecution, context: ReportContext) -> Report:
-    match execution:
-        case Ceremony():
-            return report_of_ceremony(execution, context)
-        case DirectOperation():
-            return report_of_direct_operation(execution, context)
-        case JournalledCeremony():
-            return report_of_journalled_ceremony(execution, context)
-        case PastRequest():
-            return report_of_request(execution, context)
-        case PastPolicyChange():
-            return report_of_policy_change(execution, context)
-
-
 # --- Sections shared by reports on this run and on earlier runs ---
 
 
-def _request_section(
+def request_section(
     needed: int, rows: Iterable[tuple[Sentence, Value | None]], note: Sentence | None = None
 ) -> Section:
     """Return the section that describes the request, omitting unknown values."""
@@ -156,9 +129,9 @@ def _request_section(
     return Section(say("Request"), (*known, last), note=note)
 
 
-def _review(entries: Iterable[Entry]) -> tuple[Section, ...]:
+def review_section(entries: Iterable[Entry]) -> tuple[Section, ...]:
     """Return the section on the review that preceded the token, if there was one."""
-    fixed = _first(entries, JournalEvent.OPERATION_FIXED)
+    fixed = first_entry(entries, JournalEvent.OPERATION_FIXED)
     if not fixed.text("review_request"):
         return ()
     rows: tuple[tuple[Sentence, Value], ...] = (
@@ -173,16 +146,16 @@ def _review(entries: Iterable[Entry]) -> tuple[Section, ...]:
     return (Section(say("Review before the token was issued"), rows, note=note),)
 
 
-def _other_signatures(ceremony_id: str, context: ReportContext) -> tuple[Section, ...]:
+def other_signatures(ceremony_id: str, context: ReportContext) -> tuple[Section, ...]:
     """Return the section that lists a transaction's other ceremonies, if it needs any."""
-    fixed = _start(_entries_about(ceremony_id, context.entries))
+    fixed = start_entry(entries_about(ceremony_id, context.entries))
     own = fixed.amount("part")
     parts = fixed.amount("parts")
     if parts <= 1:
         return ()
     ids = dict(enumerate(context.part_ids, 1))
     lines = tuple(
-        (str(part), ids.get(part, _NOT_NOTED)) for part in range(1, parts + 1) if part != own
+        (str(part), ids.get(part, NOT_NOTED)) for part in range(1, parts + 1) if part != own
     )
     note = say(
         "This report covers only signature {part} of {parts}. Each of the other signatures has"
@@ -193,11 +166,11 @@ def _other_signatures(ceremony_id: str, context: ReportContext) -> tuple[Section
     return (Section(title, columns=columns, lines=lines, note=note),)
 
 
-def _requester(user: str, role: Value) -> tuple[Sentence, Value]:
+def requester_row(user: str, role: Value) -> tuple[Sentence, Value]:
     return say("Requester"), say("{user} ({role})").format(user=user, role=role)
 
 
-def _to_be_signed(
+def to_be_signed(
     file: str,
     kind: Value | None,
     facts: Iterable[tuple[str, str]],
@@ -213,11 +186,11 @@ def _to_be_signed(
     yield say("Sent as"), sent_as
 
 
-def _until(time: Value, source: Value) -> tuple[Sentence, Value]:
+def until_row(time: Value, source: Value) -> tuple[Sentence, Value]:
     return say("Valid until"), say("{time} ({source})").format(time=time, source=source)
 
 
-def _approvals_section(
+def approvals_section(
     columns: tuple[Sentence, ...], lines: Iterable[tuple[Value, ...]], note: Sentence
 ) -> Section:
     if rows := tuple(lines):
@@ -225,7 +198,7 @@ def _approvals_section(
     return Section(say("Approvals"), note=say("No approval was counted."))
 
 
-def _first_counted(entries: Iterable[Entry]) -> Mapping[str, datetime]:
+def first_counted(entries: Iterable[Entry]) -> Mapping[str, datetime]:
     """Return the time at which each approver's approval was first counted."""
     times: dict[str, datetime] = {}
     for entry in entries:
@@ -234,7 +207,7 @@ def _first_counted(entries: Iterable[Entry]) -> Mapping[str, datetime]:
     return times
 
 
-def _result_section(rows: Rows = (), checks: Sequence[Sentence] = ()) -> Section:
+def result_section(rows: Rows = (), checks: Sequence[Sentence] = ()) -> Section:
     """Return the result section, with steps to follow if the outcome is unknown."""
     result_rows = tuple(rows)
     return Section(
@@ -246,20 +219,20 @@ def _result_section(rows: Rows = (), checks: Sequence[Sentence] = ()) -> Section
     )
 
 
-def _signature_rows(sha256: Value, verified: Sentence | None) -> Rows:
+def signature_rows(sha256: Value, verified: Sentence | None) -> Rows:
     yield say("Signature's SHA-256"), sha256
     yield say("Verified"), verified or say("NO: it does not verify with the public key")
 
 
-def _journal_rows(ceremony_id: str, last: Rows, context: ReportContext) -> Rows:
+def journal_rows(ceremony_id: str, last: Rows, context: ReportContext) -> Rows:
     if context.operation_id:
         yield say("Operation ID"), context.operation_id
     yield say("Ceremony"), ceremony_id
     yield from last
-    yield from _report_rows(context)
+    yield from report_rows(context)
 
 
-def _report_rows(context: ReportContext) -> Rows:
+def report_rows(context: ReportContext) -> Rows:
     if any(entry.is_archived for entry in context.entries[:1]):
         yield say("Journal"), say("archived, so its hash chain may be broken")
     if context.last_seal:
@@ -267,7 +240,7 @@ def _report_rows(context: ReportContext) -> Rows:
     yield say("Report created"), context.made_at
 
 
-def _entries_about(ceremony_id: str, entries: Iterable[Entry]) -> Sequence[Entry]:
+def entries_about(ceremony_id: str, entries: Iterable[Entry]) -> Sequence[Entry]:
     """Return the journal entries of a ceremony.
 
     The ceremony ID is a prefix of the seal of the ceremony's first entry.
@@ -281,6 +254,16 @@ def _entries_about(ceremony_id: str, entries: Iterable[Entry]) -> Sequence[Entry
             and entry.seal[:ID_DIGITS] == ceremony_id
         )
     ]
+
+
+def first_entry(entries: Iterable[Entry], *events: str) -> Entry:
+    """Return the first entry for one of some events, or an empty entry if there is none."""
+    nothing = Entry(0, datetime.fromtimestamp(0, UTC), events[0], {}, "", "")
+    return next((entry for entry in entries if entry.event in events), nothing)
+
+
+def start_entry(entries: Iterable[Entry]) -> Entry:
+    return first_entry(entries, JournalEvent.OPERATION_FIXED, JournalEvent.RECEIPT_STORED)
 
 
 def digest_in(text: str) -> Value:
@@ -298,7 +281,7 @@ def digest_line(digest: Value) -> Value:
 
 
 _NOT_KNOWN = say("unknown")
-_NOT_NOTED = say("not recorded")
+NOT_NOTED = say("not recorded")
 
 
 # --- Reports on this run ---
@@ -311,13 +294,13 @@ def report_of_ceremony(ceremony: Ceremony, context: ReportContext) -> Report:
     report = replace(report, approvers=approvers)
     is_overridden = ceremony.override_reason is not None
     facts = objection_facts(ceremony)
-    recorded = _recorded_rejections(ceremony.id, context)
-    entries = _entries_about(ceremony.id, context.entries)
-    report = _with_objections(report, facts, recorded, entries, is_overridden=is_overridden)
-    return _with_late(report, ceremony.id, context)
+    recorded = recorded_rejections(ceremony.id, context)
+    entries = entries_about(ceremony.id, context.entries)
+    report = with_objections(report, facts, recorded, entries, is_overridden=is_overridden)
+    return with_late(report, ceremony.id, context)
 
 
-def _with_late(report: Report, ceremony_id: str, context: ReportContext) -> Report:
+def with_late(report: Report, ceremony_id: str, context: ReportContext) -> Report:
     """Start a report's outcome with the rejections that arrived after the execution."""
     late = (
         late_in_record(context.record, ceremony_id, context.entries) if context.record else ()
@@ -343,11 +326,11 @@ def _with_late(report: Report, ceremony_id: str, context: ReportContext) -> Repo
     )
 
 
-def _recorded_rejections(ceremony_id: str, context: ReportContext) -> Sequence[PastRejection]:
+def recorded_rejections(ceremony_id: str, context: ReportContext) -> Sequence[PastRejection]:
     return ceremony_rejections(context.record, ceremony_id) if context.record else ()
 
 
-def _rejections_section(
+def rejections_section(
     recorded: Sequence[PastRejection], summaries: Iterable[str], note: Sentence | None = None
 ) -> tuple[Section, ...]:
     """Return the section on rejections, if there are any.
@@ -366,7 +349,7 @@ def _rejections_section(
     return (Section(say("Rejections"), tuple(rows), note=note),) if rows else ()
 
 
-def _with_objections(
+def with_objections(
     report: Report,
     facts: Mapping[str, Fact],
     recorded: Sequence[PastRejection],
@@ -380,7 +363,7 @@ def _with_objections(
     summaries = rejections if isinstance(rejections, tuple) else ()
     reason = override_message(str(facts.get("override_reason", "")))
     note = reason if is_overridden and summaries else None
-    sections = [*_rejections_section(recorded, summaries, note)]
+    sections = [*rejections_section(recorded, summaries, note)]
     unverified = unverified_at_execution(entries)
     if unverified or (is_overridden and facts.get("override_reason") and not summaries):
         rows = tuple((VERDICT_LABELS[Verdict.DOUBT.value], it) for it in (*unverified, reason))
@@ -431,8 +414,8 @@ def _report(
         banner=REHEARSAL if context.is_embedded else None,
         sections=(
             _asked(execution, context, needed),
-            *_other_signatures(execution.id, context),
-            *_review(_entries_about(execution.id, context.entries)),
+            *other_signatures(execution.id, context),
+            *review_section(entries_about(execution.id, context.entries)),
             *sections,
             _result(execution),
             _journal(execution.id, context),
@@ -450,7 +433,7 @@ def _asked(
             say("Cluster"),
             execution.known_cluster.label() if execution.known_cluster else context.cluster,
         ),
-        _requester(requester.username, requester.role),
+        requester_row(requester.username, requester.role),
     ]
     if isinstance(execution, Ceremony):
         sheet = execution.sheet.sheet
@@ -463,8 +446,8 @@ def _asked(
         preview = operation.payload.preview()
         kind, facts = (preview.kind, preview.comparable_facts.facts) if preview else (None, ())
         known = payload.name, kind, facts, payload.sha256, payload.description()
-        rows.extend(_to_be_signed(*known, is_signed=isinstance(execution.stage, Executed)))
-    return _request_section(needed, rows)
+        rows.extend(to_be_signed(*known, is_signed=isinstance(execution.stage, Executed)))
+    return request_section(needed, rows)
 
 
 def _token(ceremony: Ceremony) -> Section:
@@ -477,7 +460,7 @@ def _token(ceremony: Ceremony) -> Section:
         (say("Digest"), token.digest),
         (say("Requested"), ceremony.requested_at),
         (say("Issued (cluster time)"), issued),
-        _until(deadline.at, deadline.source.label()),
+        until_row(deadline.at, deadline.source.label()),
     )
     note = say(
         "The digest is included only for comparison. The token cannot be rebuilt from this"
@@ -489,13 +472,13 @@ def _token(ceremony: Ceremony) -> Section:
 
 def _approvals(ceremony: Ceremony, context: ReportContext) -> Section:
     keys = {(member.username, member.role): member.key for member in context.roster.members}
-    added = _first_counted(_entries_about(ceremony.id, context.entries))
+    added = first_counted(entries_about(ceremony.id, context.entries))
     lines: list[tuple[Value, ...]] = []
     for voter in (vote.voter for vote in ceremony.tally.votes):
         key = keys.get((voter.name, voter.role or ""))
         begins = first_words(key.fingerprint()) if key else _NOT_KNOWN
         voter_cells = voter.username, voter.role or _NOT_KNOWN, voter.person or _NOT_KNOWN
-        lines.append((*voter_cells, begins, added.get(voter.name, _NOT_NOTED)))
+        lines.append((*voter_cells, begins, added.get(voter.name, NOT_NOTED)))
     columns = (say("User"), say("Role"), say("Person"), say("Comparison words"), say("Added"))
     verified = say(
         "Each approval was verified on this computer with the user's key from the roster."
@@ -503,7 +486,7 @@ def _approvals(ceremony: Ceremony, context: ReportContext) -> Section:
     names = ", ".join(sorted(ceremony.tally.sheet.names)) or say("no one")
     note = say("{note} The whole operation, not just the token, was approved by: {names}.")
     note = note.format(note=verified, names=names)
-    return _approvals_section(columns, lines, note)
+    return approvals_section(columns, lines, note)
 
 
 def _refused(ceremony: Ceremony) -> Iterator[Section]:
@@ -524,14 +507,14 @@ def _refused(ceremony: Ceremony) -> Iterator[Section]:
 def _result(execution: Ceremony | DirectOperation) -> Section:
     match execution.stage:
         case Executed(receipt):
-            return _result_section(_executed(receipt, execution.public_pem))
+            return result_section(_executed(receipt, execution.public_pem))
         case SignatureUnverified(signature=signature):
-            rows = _signature_rows(hashlib.sha256(signature).digest(), None)
-            return _result_section(chain(rows, _public_key(execution.public_pem)))
+            rows = signature_rows(hashlib.sha256(signature).digest(), None)
+            return result_section(chain(rows, _public_key(execution.public_pem)))
         case OutcomeUnknown(checks=checks):
-            return _result_section(checks=checks)
+            return result_section(checks=checks)
         case Collecting() | ReadyToExecute() | TokenUnusable():
-            return _result_section()
+            return result_section()
 
 
 def _executed(receipt: Receipt, public_pem: bytes | None) -> Rows:
@@ -542,7 +525,7 @@ def _executed(receipt: Receipt, public_pem: bytes | None) -> Rows:
     der = receipt.forms.der
     wanted = receipt.wanted
     message = say("yes, on this computer, with the previously exported public key")
-    yield from _signature_rows(hashlib.sha256(raw).digest(), message)
+    yield from signature_rows(hashlib.sha256(raw).digest(), message)
     yield from _public_key(public_pem)
     if der != raw:
         yield say("SHA-256 of the DER signature"), digest_line(hashlib.sha256(der).digest())
@@ -563,7 +546,7 @@ def _public_key(pem: bytes | None) -> Rows:
 
 def _journal(ceremony_id: str, context: ReportContext) -> Section:
     last: Rows = ()
-    if entries := _entries_about(ceremony_id, context.entries):
+    if entries := entries_about(ceremony_id, context.entries):
         number = str(entries[-1].number)
         seal = digest_line(entries[-1].seal)
         last = (say("Last entry of the ceremony"), number), (say("Seal of that entry"), seal)
@@ -573,341 +556,7 @@ def _journal(ceremony_id: str, context: ReportContext) -> Section:
         " signing operations, so a missing audit log entry proves nothing."
     )
     return Section(
-        say("The journal"), tuple(_journal_rows(ceremony_id, last, context)), note=note
-    )
-
-
-# --- Reports on earlier runs ---
-
-_TRIES: Mapping[str, Sentence] = {
-    JournalEvent.RECEIPT_STORED: say("Receipt from another computer verified"),
-    JournalEvent.EXECUTION_BEGUN: say("Execution started"),
-    JournalEvent.EXECUTION_DONE: say("Recorded as executed"),
-    JournalEvent.EXECUTION_UNPROVEN: say("Recorded as not verified"),
-    JournalEvent.EXECUTION_UNKNOWN: say("Recorded as outcome unknown"),
-    JournalEvent.EXECUTION_REFUSED: say("Recorded as refused"),
-}
-
-
-def report_of_journalled_ceremony(
-    ceremony: JournalledCeremony, context: ReportContext
-) -> Report:
-    """Return the report on a ceremony that is known only from the journal.
-
-    The context's cluster and roster are not used, because they may have changed since the
-    ceremony.
-    """
-    entries = _entries_about(ceremony.id, context.entries)
-    of_token = tuple(_journalled_token(ceremony, entries))
-    of_files = tuple(_journalled_files(entries))
-    note = say(
-        "The token becomes invalid when the session that requested it ends, if not before."
-    )
-    token = Section(say("Token"), of_token, note=note)
-    columns = (say("Added"), say("File"), say("SHA-256 or finding"))
-    files = Section(say("Submitted files"), columns=columns, lines=of_files)
-    sections = (
-        _journalled_asked(ceremony, _start(entries)),
-        *_other_signatures(ceremony.id, context),
-        *_review(entries),
-        *((token,) if of_token else ()),
-        *((files,) if of_files else ()),
-        *(
-            (_journalled_approvals(ceremony, entries),)
-            if ceremony.needed or ceremony.approvers
-            else ()
-        ),
-        *(
-            ()
-            if ceremony.is_waiting
-            else (_result_section(_journalled_result(entries), ceremony.checks),)
-        ),
-        Section(
-            say("What the journal cannot show"),
-            columns=(say("Not known"),),
-            lines=tuple((message,) for message in _unknowable(ceremony, entries, context)),
-        ),
-        _whole_journal(ceremony, entries, context),
-    )
-    title = say("Report on ceremony {id}, based only on the journal")
-    if context.operation_id:
-        title = say("Report on operation {id}, based only on the journal")
-    report = Report(
-        title=title.format(id=context.operation_id or ceremony.id),
-        what=say("{what}").format(what=ceremony.operation),
-        verdict=ceremony.verdict,
-        outcome=ceremony.message(),
-        banner=REHEARSAL if context.is_embedded else None,
-        sections=sections,
-        approvers=ceremony.approvers,
-    )
-    executions = JournalEvent.EXECUTION_BEGUN, JournalEvent.RECEIPT_STORED
-    counts = [it for it in entries if it.event in (JournalEvent.FILES_ADDED, *executions)]
-    is_overridden = bool(counts) and counts[-1].event in executions
-    facts = counts[-1].facts if counts else {}
-    recorded = _recorded_rejections(ceremony.id, context)
-    report = _with_objections(report, facts, recorded, entries, is_overridden=is_overridden)
-    return _with_late(report, ceremony.id, context)
-
-
-def _first(entries: Iterable[Entry], *events: str) -> Entry:
-    """Return the first entry for one of some events, or an empty entry if there is none."""
-    nothing = Entry(0, datetime.fromtimestamp(0, UTC), events[0], {}, "", "")
-    return next((entry for entry in entries if entry.event in events), nothing)
-
-
-def _start(entries: Iterable[Entry]) -> Entry:
-    return _first(entries, JournalEvent.OPERATION_FIXED, JournalEvent.RECEIPT_STORED)
-
-
-def _journalled_asked(ceremony: JournalledCeremony, fixed: Entry) -> Section:
-    key = say("key {label} ({key})").format(
-        label=fixed.text("key_label"), key=fixed.text("key")
-    )
-    rows: list[tuple[Sentence, Value | None]] = [
-        (say("Cluster"), fixed.text(CLUSTER) or _NOT_NOTED),
-        _requester(ceremony.requester, fixed.text("requester_role") or _NOT_NOTED),
-        (say("Recorded"), ceremony.fixed_at),
-        (say("Reason"), ceremony.reason or None),
-        (say("Question put to approvers"), ceremony.question or None),
-        (say("Key"), key if fixed.text("key") else None),
-    ]
-    if file := fixed.text("file"):
-        facts = (fact.partition("=")[::2] for fact in fixed.texts("payload_facts"))
-        known = file, fixed.text("payload_kind") or None, facts, digest_in(fixed.text("sha256"))
-        sent_as = ", ".join(fixed.text(name) for name in ("mechanism", "hash", "sent_as"))
-        is_signed = ceremony.known in EXECUTED_OUTCOMES
-        rows.extend(_to_be_signed(*known, sent_as, is_signed=is_signed))
-    if network := fixed.text("transaction_network"):
-        position = {"part": fixed.amount("part"), "parts": fixed.amount("parts")}
-        rows.append((say("Network"), network))
-        rows.append((say("Signature"), say("{part} of {parts}").format(**position)))
-    note = say("The following is based only on the journal. Nothing was verified again for it.")
-    return _request_section(ceremony.needed, rows, note)
-
-
-def _journalled_token(ceremony: JournalledCeremony, entries: Sequence[Entry]) -> Rows:
-    for entry in entries:
-        if entry.event == JournalEvent.TOKEN_ASKED:
-            yield say("Requested"), entry.at
-    if ceremony.token:
-        yield say("Digest"), digest_in(ceremony.token)
-    if (issued := _first(entries, JournalEvent.TOKEN_ISSUED)).facts:
-        source: Value = issued.text("deadline_source") or _NOT_NOTED
-        with suppress(ValueError):  # an unknown value is shown as recorded
-            source = DeadlineSource(source).label()
-        yield _until(issued.text("deadline") or _NOT_NOTED, source)
-
-
-def _journalled_files(entries: Iterable[Entry]) -> Iterator[tuple[Value, ...]]:
-    for entry in entries:
-        if entry.event != JournalEvent.FILES_ADDED:
-            continue
-        names = entry.texts("files")
-        digests = entry.texts("sha256")
-        for name, digest in zip(names, digests, strict=False):
-            yield entry.at, name, digest_line(digest)
-        for finding in entry.texts("findings"):
-            if finding.split()[1:2] != [Verdict.GOOD.value]:
-                yield entry.at, say("Finding"), finding
-
-
-def _journalled_approvals(ceremony: JournalledCeremony, entries: Iterable[Entry]) -> Section:
-    added = _first_counted(entries)
-    lines = ((name, added.get(name.lower(), _NOT_NOTED)) for name in ceremony.approvers)
-    note = say(
-        "Each approval was verified when it was counted, with the key that was in the roster"
-        " at that time. The approvals were not verified again for this report."
-    )
-    return _approvals_section((say("User"), say("Added")), lines, note)
-
-
-def _journalled_result(entries: Sequence[Entry]) -> Rows:
-    """Yield the rows for each execution attempt. A refused attempt can be repeated."""
-    tries = [entry for entry in entries if entry.event in _TRIES]
-    for entry in tries:
-        yield _TRIES[entry.event], entry.at
-        if approvers := entry.texts("approvers"):
-            yield say("Approvals sent"), ", ".join(approvers)
-        if sent := entry.text("approval_sha256"):
-            yield say("SHA-256 of that file"), digest_line(sent)
-        if why := entry.text("why"):
-            yield say("Recorded reason"), why
-        if digest := entry.text("made_sha256"):
-            is_good = (
-                entry.event == JournalEvent.EXECUTION_DONE
-                and entry.facts.get("verified") is True
-            )
-            message = say(
-                "yes, at the time of signing, with the previously exported public key"
-            )
-            yield from _signature_rows(digest_in(digest), message if is_good else None)
-    if tries and tries[-1].event == JournalEvent.EXECUTION_BEGUN:
-        yield say("End of execution"), say("not recorded: Approver GUI exited first")
-    for entry in entries:
-        if entry.event == JournalEvent.SIGNATURE_SAVED:
-            yield say("Signature saved as"), entry.text("file")
-
-
-def _unknowable(
-    ceremony: JournalledCeremony, entries: Sequence[Entry], context: ReportContext
-) -> Iterator[Sentence]:
-    known = ceremony.known
-    if known is JournalledOutcome.ASKED:
-        yield say(
-            "Whether a token was issued. If so, it became invalid when its session ended."
-        )
-    is_unknown = known is JournalledOutcome.UNKNOWN or ceremony.is_unfinished
-    if is_unknown:
-        yield say(
-            "Whether the operation was executed. This can be determined only on the cluster,"
-            " if at all."
-        )
-    if known is JournalledOutcome.UNPROVEN:
-        yield say("What the cluster signed, and with which key.")
-    is_signed = known is JournalledOutcome.DONE and ceremony.kind in WITH_PAYLOAD
-    saving = {JournalEvent.SIGNATURE_SAVED}
-    if ceremony.kind == SIGN_TRANSACTION:  # The signed file is recorded only for the last part.
-        saving.add(JournalEvent.RECEIPT_SAVED)
-    if is_signed and not any(entry.event in saving for entry in entries):
-        yield say(
-            "Where the signature is. It was created, but the journal contains only its SHA-256"
-            " and no record that it was saved. It may be lost."
-        )
-    if ceremony.approvers:
-        yield say("Which people and keys the approvers' user names belonged to.")
-    if is_unknown or ceremony.is_waiting:
-        yield say(
-            "Whether another Approver GUI window, which shares this journal, is still running"
-            " the ceremony."
-        )
-    if not (context.is_embedded or _start(entries).text(CLUSTER)):
-        yield say("Which cluster was used, and whether it was a real cluster or a rehearsal.")
-    yield say("That this computer's clock was correct.")
-
-
-def _whole_journal(
-    ceremony: JournalledCeremony, entries: Sequence[Entry], context: ReportContext
-) -> Section:
-    last = (
-        (say("Seal of this cluster's last entry"), digest_line(entry.seal))
-        for entry in entries[-1:]
-    )
-    return Section(
-        say("The journal"),
-        tuple(_journal_rows(ceremony.id, last, context)),
-        columns=(say("Entry"), say("Time"), say("Action")),
-        lines=tuple((str(entry.number), entry.at, entry.event) for entry in entries),
-        note=say(
-            "These are all the entries for this ceremony. Compare the seals with those"
-            " recorded elsewhere: the hash chain proves order and integrity, but not"
-            " authorship. CloudHSM does not log signing operations, so a missing audit log"
-            " entry proves nothing."
-        ),
-    )
-
-
-# --- Reports on requests ---
-
-
-def report_of_request(past: PastRequest, context: ReportContext) -> Report:
-    """Return the report on a request for review, which is based only on the journal."""
-    request = past.request
-    created = past.request.created
-    rows: tuple[tuple[Sentence, Value | None], ...] = (
-        (say("Cluster"), created.text(CLUSTER) or _NOT_NOTED),
-        (say("Requester"), created.text("requester")),
-        (say("Reason"), created.text("reason") or say("none given")),
-        (say("SHA-256 of the request"), digest_in(request.digest)),
-        (say("Requested"), created.at),
-        (say("Valid until"), created.text("open_until") or None),
-        (say("Accepted by"), ", ".join(request.accepted_by) or say("no one")),
-        (say("Withdrawn"), request.withdrawn.at if request.withdrawn else None),
-    )
-    tokens = tuple(
-        (token.ceremony, token.issued.at, token.ended.event if token.ended else _NOT_NOTED)
-        for token in past.record.tokens
-    )
-    columns = (say("Ceremony"), say("Token issued"), say("Last action"))
-    ceremonies = Section(say("Ceremonies for this operation"), columns=columns, lines=tokens)
-    rejections = past.rejections
-    entries = (
-        created,
-        *request.replies,
-        *(rejection.recorded.added for rejection in rejections),
-        *((request.withdrawn,) if request.withdrawn else ()),
-    )
-    journal = Section(
-        say("The journal"),
-        tuple(_report_rows(context)),
-        columns=(say("Entry"), say("Time"), say("Action")),
-        lines=tuple(
-            (str(entry.number), entry.at, entry.event)
-            for entry in sorted(entries, key=lambda entry: entry.position)
-        ),
-        note=say(
-            "This report is based only on the journal. Each reply was verified when it was"
-            " received. Accepting a request is not an approval."
-        ),
-    )
-    title = say("Report on request {id}")
-    if context.operation_id:
-        title = say("Report on operation {id}")
-    return Report(
-        title=title.format(id=context.operation_id or past.id),
-        what=say("{what}").format(what=past.operation),
-        verdict=Verdict.DOUBT,
-        outcome=past.message(),
-        banner=REHEARSAL if context.is_embedded else None,
-        sections=(
-            *_rejections_section(rejections, request.rejections),
-            _request_section(created.amount("needed"), rows),
-            *((ceremonies,) if tokens else ()),
-            journal,
-        ),
-    )
-
-
-# --- Reports on policy changes ---
-
-
-def report_of_policy_change(change: PastPolicyChange, context: ReportContext) -> Report:
-    entry = change.entry
-    rows: list[tuple[Sentence, Value]] = [
-        (say("Cluster"), entry.text(CLUSTER) or _NOT_NOTED),
-        (say("Policy number"), str(entry.amount("rules_number"))),
-        (say("Requester"), entry.text("requester") or _NOT_NOTED),
-        (say("Reason"), entry.text("reason") or say("none given")),
-        (say("SHA-256 of the change"), digest_in(entry.text("rules_sha256"))),
-        (say("Adopted"), entry.at),
-    ]
-    if reason := entry.text("override_reason"):
-        rows.append((say("Reason for adopting it despite an objection"), reason))
-    journal = Section(
-        say("The journal"),
-        ((say("Seal of that entry"), digest_line(entry.seal)), *_report_rows(context)),
-        columns=(say("Entry"), say("Time"), say("Action")),
-        lines=((str(entry.number), entry.at, entry.event),),
-        note=say(
-            "This report is based only on the journal. The approvals were verified when the"
-            " change was adopted, and are stored in the roster."
-        ),
-    )
-    outcome = say("The approval policy was changed.")
-    if not change.approvers:
-        outcome = say("The approval policy was changed. No approvals were needed.")
-    return Report(
-        title=say("Report on policy change {id}").format(id=change.id),
-        what=say("{what}").format(what=change.operation),
-        verdict=change.verdict,
-        outcome=outcome,
-        banner=REHEARSAL if context.is_embedded else None,
-        sections=(
-            *_rejections_section((), change.rejections),
-            Section(say("Request"), tuple(rows)),
-            journal,
-        ),
-        approvers=change.approvers,
+        say("The journal"), tuple(journal_rows(ceremony_id, last, context)), note=note
     )
 
 

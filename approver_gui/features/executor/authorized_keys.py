@@ -14,7 +14,6 @@ from contextlib import suppress
 from pathlib import Path
 
 from approver_gui.errors import ApproverError, RefusedError
-from approver_gui.flows.cluster.cluster_connection import own_command
 from approver_gui.flows.user_files import read_file
 from approver_gui.parsing.file_types import EXPOSED_KEY_ADVICE
 from approver_gui.parsing.text import decode_text
@@ -84,7 +83,8 @@ def serve_command(
     search_path = "" if sys.flags.ignore_environment else environ.get("PYTHONPATH", "")
     is_installed = Path(program[0]).name == "approver-gui" and os.access(program[0], os.X_OK)
     if search_path or not is_installed:
-        _env, own_path, *program = own_command()
+        program = [sys.executable, "-P", "-m", "approver_gui"]
+        own_path = f"PYTHONPATH={Path(__file__).parents[3]}"  # It may not be installed.
         others = (str(Path(folder).absolute()) for folder in search_path.split(":") if folder)
         variables.append(":".join((own_path, *others)))  # they may contain dependencies
     if places == AppFolders.under(places.data.parent):

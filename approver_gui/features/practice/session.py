@@ -46,9 +46,11 @@ from approver_gui.text import SHOWN_WORDS, Sentence, say, to_pgp_words
 from approver_gui.tokens import operation_file, request_file
 from approver_gui.tokens.codec import Token, digests, parse
 from approver_gui.tokens.content import content_facts
+from approver_gui.tokens.operation_kinds import (
+    SIGN_TRANSACTION,
+)
 from approver_gui.tokens.sheet import (
     AS_DATA,
-    SIGN_TRANSACTION,
     OperationRequest,
     SheetCluster,
     SheetKey,

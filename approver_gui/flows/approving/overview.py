@@ -26,6 +26,10 @@ from approver_gui.payloads.preview import (
 )
 from approver_gui.text import Figures, Sentence, grouped, say, verbatim
 from approver_gui.tokens.findings import LabelledValue
+from approver_gui.tokens.operation_kinds import (
+    KINDS,
+    Summary,
+)
 from approver_gui.tokens.sheet import OperationRequest, PayloadFacts
 from approver_gui.tokens.statements import requester_statements
 
@@ -33,46 +37,6 @@ _MOST_VALUES = 3
 """The maximum number of values per key fact, and of currencies in a headline."""
 _VALUE = Sentence("{value}")
 _PAIR = Sentence("{first} \u00b7 {second}")
-_USER = Sentence("{username}")
-_ROLE = say("Role: {role}")
-_OPERATIONS = {
-    "share-key": (say("Share a key"), _USER, say("will be able to use key {key}")),
-    "unshare-key": (say("Stop sharing a key"), _USER, say("will lose access to key {key}")),
-    "change-key-attribute": (
-        say("Change a key attribute"),
-        Sentence("{attribute} = {value}"),
-        say("key {key}"),
-    ),
-    "create-user": (say("Create a user"), _USER, _ROLE),
-    "delete-user": (say("Delete a user"), _USER, _ROLE),
-    "change-password": (say("Change a user's password"), _USER, _ROLE),
-    "remove-mfa": (say("Remove MFA and set a new password"), _USER, _ROLE),
-    "set-quorum-value": (
-        say("Change a quorum value"),
-        say("{value} approvals"),
-        say("will be required for {target}"),
-    ),
-    "register-trust-anchor": (
-        say("Register an mTLS trust anchor"),
-        Sentence("{subject}"),
-        say("Expires: {expires}"),
-    ),
-    "deregister-trust-anchor": (
-        say("Deregister an mTLS trust anchor"),
-        Sentence("{subject}"),
-        say("Reference: {reference}"),
-    ),
-    "set-mtls-enforcement": (say("Set the mTLS enforcement level"), Sentence("{level}"), None),
-}
-"""The kicker, headline and detail of each operation that has no payload."""
-_EFFECTS = {
-    "unshare-key": say("The user can no longer use this key or approve its operations."),
-    "change-key-attribute": say("The attribute changes for everyone who uses this key."),
-    "create-user": say("Anyone who knows the new password can log in with this role."),
-    "delete-user": say("The user can no longer log in or approve. This cannot be undone."),
-    "change-password": say("Anyone who knows the new password can log in as this user."),
-    "set-quorum-value": say("All later operations of this service need this many approvals."),
-}
 _ARGUMENTS = {
     "username": say("User name"),
     "role": say("Role"),
@@ -102,8 +66,9 @@ def overview(attached_sheet: AttachedSheet) -> OperationOverview:
     """Summarise a sheet's operation and its payload."""
     sheet = attached_sheet.file.sheet
     preview = attached_sheet.preview
-    if sheet.payload is None:
-        return _operation(sheet, attached_sheet.sole_key_name)
+    if summary := KINDS[sheet.operation].summary:
+        return _operation(summary, sheet, attached_sheet.sole_key_name)
+    assert sheet.payload  # noqa: S101  the parser requires it
     kicker = say("Sign file \u00b7 {name}").format(name=sheet.payload.name)
     size = say("{count} bytes").format(count=grouped(sheet.payload.size))
     if preview is None:
@@ -188,15 +153,11 @@ def _document(preview: PayloadPreview, kicker: Sentence, size: Sentence) -> Oper
     return OperationOverview(kicker, preview.summary, kind, issuer)
 
 
-def _operation(sheet: OperationRequest, key_name: str) -> OperationOverview:
+def _operation(summary: Summary, sheet: OperationRequest, key_name: str) -> OperationOverview:
     key = key_name or (sheet.key.reference if sheet.key else "")
-    if sheet.operation not in _OPERATIONS:
-        return OperationOverview(say("Sign"), CONTENT_NOT_SHOWN)
-    kicker, headline, detail = _OPERATIONS[sheet.operation]
     values = {**dict(sheet.arguments), "key": key}
-    return OperationOverview(
-        kicker, headline.format(**values), detail.format(**values) if detail else None
-    )
+    detail = summary.detail.format(**values) if summary.detail else None
+    return OperationOverview(summary.kicker, summary.headline.format(**values), detail)
 
 
 def operation_facts(attached_sheet: AttachedSheet) -> tuple[LabelledValue, ...]:
@@ -206,7 +167,7 @@ def operation_facts(attached_sheet: AttachedSheet) -> tuple[LabelledValue, ...]:
         return ()
     effect = next(
         (fact.values[0] for fact in requester_statements(sheet) if fact.label == say("effect")),
-        _EFFECTS.get(sheet.operation),
+        KINDS[sheet.operation].effect,
     )
     facts: list[tuple[Sentence, Value | None]] = [(say("Effect"), effect)]
     for name, value in sheet.arguments:

@@ -4,7 +4,8 @@
 import pytest
 
 from approver_gui.features.evidence.history import History
-from approver_gui.features.evidence.report import ReportContext, report_of
+from approver_gui.features.evidence.past_reports import report_of
+from approver_gui.features.evidence.report import ReportContext
 from approver_gui.features.evidence.report_html import report_html
 from approver_gui.flows.ceremony.record import index_of
 from approver_gui.flows.ceremony.rejections.late_rejections import (

@@ -22,14 +22,8 @@ from approver_gui.features.evidence.history import (
     settle,
     transaction_ceremonies,
 )
-from approver_gui.features.evidence.report import (
-    REHEARSAL,
-    Report,
-    Section,
-    report_of,
-    report_of_ceremony,
-    report_of_journalled_ceremony,
-)
+from approver_gui.features.evidence.past_reports import report_of, report_of_journalled_ceremony
+from approver_gui.features.evidence.report import REHEARSAL, Report, Section, report_of_ceremony
 from approver_gui.features.evidence.report_html import report_html
 from approver_gui.flows.ceremony.model import SignedOut
 from approver_gui.flows.ceremony.operations.admin import (

@@ -10,7 +10,8 @@ import pytest
 from approver_gui.coins import secp256k1
 from approver_gui.features.evidence.history import JournalledOutcome
 from approver_gui.features.evidence.hsm_log_matching import traces
-from approver_gui.features.evidence.report import ReportContext, report_of_journalled_ceremony
+from approver_gui.features.evidence.past_reports import report_of_journalled_ceremony
+from approver_gui.features.evidence.report import ReportContext
 from approver_gui.flows.ceremony.operations.payload import read_source
 from approver_gui.flows.ceremony.operations.signatures import SignatureStore
 from approver_gui.flows.ceremony.transactions import transaction_operations

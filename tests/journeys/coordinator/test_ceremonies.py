@@ -82,7 +82,7 @@ def test_two_approvals_sign_file_and_produce_verifiable_receipt(ceremony_ui, ope
     assert after[:2] == ["receipt_saved", "signature_saved"]
     assert not stage.state.live()
     stage.select_page(EVIDENCE)
-    stage.controller.evidence.check_receipt(stage.folder / f"{NAME}.receipt.json")
+    stage.controller.features.evidence.check_receipt(stage.folder / f"{NAME}.receipt.json")
     stage.settle()
     dialog = stage.dialog(ReceiptDialog)
     assert visible_text(dialog).index("Verdict: ") < visible_text(dialog).index(

@@ -39,7 +39,7 @@ from approver_gui.signing.token_file import Approval
 from approver_gui.tokens import codec
 from approver_gui.tokens import policy as policy_file
 from approver_gui.tokens.operation_file import parse_operation
-from approver_gui.ui.coordinator.ceremony.operation_page import preview_of
+from approver_gui.ui.coordinator.ceremony.operation_preview import preview_of
 from tests.flows.ceremony.executing import execute_ceremony
 from tests.hsm.approvers import approved_sheet, key_of, public_pem, signed
 from tests.keys.stand_ins import PASSPHRASE

@@ -10,6 +10,7 @@ from PySide6.QtGui import QAction
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QMessageBox
 
+from approver_gui.features.ui.coordinator_features import CoordinatorFeatures
 from approver_gui.flows.ceremony.model import SignedOut
 from approver_gui.flows.cluster.cluster_connection import Local
 from approver_gui.hsm.requests import DeleteTokens, ListUsers
@@ -65,11 +66,11 @@ def test_only_main_window_is_ever_shown_as_top_level(coordinator_ui):
 
 def test_preloading_keeps_the_notice_of_an_unfinished_change_until_people_are_shown(opened):
     controller = opened.controller
-    controller.unfinished.show_or_hide("Unfinished change")
+    controller.features.unfinished.show_or_hide("Unfinished change")
     opened.preload()
-    assert controller.unfinished.isVisible()
+    assert controller.features.unfinished.isVisible()
     opened.select_page(TEAM)
-    assert not controller.unfinished.isVisible()
+    assert not controller.features.unfinished.isVisible()
 
 
 def test_preloading_starts_the_watch_for_late_rejections(opened):
@@ -88,7 +89,7 @@ def test_tab_reaches_a_form_that_was_added_later_before_the_reason(opened):
 
 def test_evidence_page_stays_hidden_until_its_tab_is_selected(opened):
     opened.window.hide()
-    evidence = opened.controller.evidence
+    evidence = opened.controller.features.evidence
     opened.window.show()
     assert not evidence.isVisible()
     opened.select_page(EVIDENCE)
@@ -259,7 +260,7 @@ def test_unhandled_errors_are_shown_and_window_keeps_running(opened):
 
 def test_unreadable_settings_are_reported_once(coordinator_ui):
     window, error = CoordinatorWindow(), say("It is not a JSON object.")
-    CoordinatorController(window, coordinator_ui.context, problem=error)
+    CoordinatorController(window, coordinator_ui.context, CoordinatorFeatures(), problem=error)
     box = coordinator_ui.dialog(QMessageBox)
     assert "It is not a JSON object." in box.informativeText()
     box.close()

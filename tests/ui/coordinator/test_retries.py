@@ -103,13 +103,13 @@ def test_evidence_keeps_every_token_and_opens_on_the_newest(logged_in_ui):
     expire(logged_in_ui)
     second = logged_in_ui.request()
     logged_in_ui.select_page(EVIDENCE)
-    history = logged_in_ui.controller.evidence.done
+    history = logged_in_ui.controller.features.evidence.done
     assert [row.id for row in history.rows.rows] == [second.id, first.id]
     assert history.table.current().id == second.id
     logged_in_ui.select_page(CEREMONY)
     expire(logged_in_ui)
     logged_in_ui.request()
-    logged_in_ui.controller.show_report(first.id)
+    logged_in_ui.controller.features.show_report(first.id)
     logged_in_ui.settle()
     assert history.table.current().id == first.id
 

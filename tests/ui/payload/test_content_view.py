@@ -21,7 +21,9 @@ from approver_gui.payloads.preview import (
 from approver_gui.payloads.readers import build_preview
 from approver_gui.signing.checks import doubt
 from approver_gui.text import say
-from approver_gui.tokens.sheet import ARGUMENTS
+from approver_gui.tokens.operation_kinds import (
+    KINDS,
+)
 from approver_gui.ui.controls.theme import set_text_size
 from approver_gui.ui.controls.widgets import breakable
 from approver_gui.ui.payload.content_view import ContentView
@@ -298,10 +300,10 @@ def test_overview_shows_the_total_and_its_difference_from_the_previous_file(appr
     assert "DE89 3704 0044 0532 0130 00" in summary.facts[0].values
 
 
-@pytest.mark.parametrize("operation", sorted(ARGUMENTS.keys() - {"sign", "sign-transaction"}))
+@pytest.mark.parametrize("operation", sorted(KINDS.keys() - {"sign", "sign-transaction"}))
 def test_operation_without_a_payload_shows_every_argument(approver_harness, show, operation):
     attached = open_next(approver_harness, Request(b"text")).attached_sheet
-    arguments = tuple((name, f"x{at}") for at, name in enumerate(ARGUMENTS[operation]))
+    arguments = tuple((name, f"x{at}") for at, name in enumerate(KINDS[operation].arguments))
     sheet = replace(attached.file.sheet, operation=operation, arguments=arguments, payload=None)
     attached = replace(attached, file=replace(attached.file, sheet=sheet), preview=None)
     view = show(ContentView())

@@ -28,6 +28,7 @@ from approver_gui.features.evidence.history import (
 )
 from approver_gui.features.evidence.hsm_log import KIND_LABELS, Timeline, TimelineRow
 from approver_gui.features.evidence.hsm_log_matching import MatchKind
+from approver_gui.features.evidence.past_reports import report_of
 from approver_gui.features.evidence.period import ExportPeriod
 from approver_gui.features.evidence.rehearsals import Rehearsals, rehearsals_message
 from approver_gui.features.evidence.rejections import (
@@ -137,7 +138,7 @@ def _report_on(
         part_ids=transaction_ceremonies(journal, entries),
         record=record,
     )
-    ceremony_report = reports.report_of(ceremony, context)
+    ceremony_report = report_of(ceremony, context)
     out = options.out
     if out and names_folder(out):
         with writing(out):

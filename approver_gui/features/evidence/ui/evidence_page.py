@@ -23,8 +23,9 @@ from approver_gui.features.evidence.history import (
     entries_about,
     transaction_ceremonies,
 )
+from approver_gui.features.evidence.past_reports import report_of
 from approver_gui.features.evidence.rehearsals import Rehearsals
-from approver_gui.features.evidence.report import Report, ReportContext, report_of
+from approver_gui.features.evidence.report import Report, ReportContext
 from approver_gui.features.evidence.ui.export_dialog import ExportPeriodDialog
 from approver_gui.features.evidence.ui.history_view import HistoryView
 from approver_gui.features.evidence.ui.hsm_log_page import TimelinePage

@@ -133,9 +133,9 @@ class ClusterLessonGuide(FirstLessonGuide):
             case FirstLessonStage.AUDIT_LOG:
                 controller.place.setCurrentWidget(controller.ceremony)
                 controller.select_page(EVIDENCE)
-                controller.evidence.select_page(_LOG_TAB)
-                controller.evidence.log.filter.setText(_APPROVAL_EVENT)
-                controller.evidence.log.read_embedded()
+                self.guide.features.evidence.select_page(_LOG_TAB)
+                self.guide.features.evidence.log.filter.setText(_APPROVAL_EVENT)
+                self.guide.features.evidence.log.read_embedded()
             case _:
                 super()._show_stage()
                 return

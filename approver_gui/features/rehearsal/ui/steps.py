@@ -18,7 +18,8 @@ from approver_gui.errors import ApproverError, RefusedError
 from approver_gui.features.evidence.history import entries_about
 from approver_gui.features.evidence.hsm_log import save_report
 from approver_gui.features.evidence.hsm_log_matching import MatchKind
-from approver_gui.features.evidence.report import ReportContext, report_of
+from approver_gui.features.evidence.past_reports import report_of
+from approver_gui.features.evidence.report import ReportContext
 from approver_gui.features.evidence.report_html import report_html
 from approver_gui.features.rehearsal.rehearsal_executor import RehearsalExecutor
 from approver_gui.features.rehearsal.ui.drivers import (
@@ -435,7 +436,7 @@ class Rehearsal:
     def _collect_evidence(self) -> Script:
         yield "write the report"
         coordinator = self._coordinator
-        coordinator.controller.show_report(self._ceremony_id)
+        coordinator.features.show_report(self._ceremony_id)
         self._driver.settle(coordinator.window)
         self._screenshot("coordinator-report", coordinator.window)
         journal = coordinator.context.journal

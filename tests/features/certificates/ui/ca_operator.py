@@ -19,7 +19,7 @@ class CaOperator(CoordinatorDriver):
     def certificates(self) -> CertificatesPage:
         self.stage.select_page(CERTIFICATES)
         self.settle()
-        return self.stage.controller.certificates
+        return self.stage.controller.features.certificates
 
     def submit(self, dialog: OrderDialog) -> None:
         self.press(dialog.primary)

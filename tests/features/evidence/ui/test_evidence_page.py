@@ -389,11 +389,11 @@ def test_saved_signature_and_receipt_are_offered_after_a_restart(storing, monkey
     storing.context.signature_store.saved(ceremony_id)
     storing.request()
     storing.restart().open_window().select_page(EVIDENCE)
-    done = storing.controller.evidence.done
+    done = storing.controller.features.evidence.done
     for row, is_offered in enumerate((False, True)):
         done.table.selectRow(row)
         storing.settle()
-        actions = storing.controller.evidence.files.menu.actions()
+        actions = storing.controller.features.evidence.files.menu.actions()
         offered = {action.text() for action in actions if action.isVisible()}
         assert ({"Save the signature...", "Save receipt..."} <= offered) is is_offered
     for name, action in (("a.sig.b64", done.save_signature), ("b.json", done.save_receipt)):
@@ -408,7 +408,7 @@ def test_saved_signature_and_receipt_are_offered_after_a_restart(storing, monkey
 def test_save_error_goes_when_the_receipt_or_list_is_saved(storing, qtbot):
     sign(storing)
     storing.select_page(EVIDENCE)
-    done = storing.controller.evidence.done
+    done = storing.controller.features.evidence.done
     done.table.selectRow(0)
     storing.settle()
     (storing.drive / "used").touch()
@@ -424,7 +424,7 @@ def test_save_error_goes_when_the_receipt_or_list_is_saved(storing, qtbot):
 def test_export_dialog_writes_the_chosen_period_and_shows_its_warnings(storing, monkeypatch):
     sign(storing)  # without approvals of the sheet
     storing.select_page(EVIDENCE)
-    choose(storing, storing.controller.evidence.export)
+    choose(storing, storing.controller.features.evidence.export)
     dialog, out = storing.dialog(ExportPeriodDialog), storing.drive / "audit"
     dialog.last.setText("2001-01-01")
     assert not dialog.primary.isEnabled()
@@ -451,7 +451,7 @@ def test_export_dialog_writes_the_chosen_period_and_shows_its_warnings(storing, 
 )
 def test_export_dialog_offers_the_dates_of_the_list(storing, typed, offered):
     storing.select_page(EVIDENCE)
-    page = storing.controller.evidence
+    page = storing.controller.features.evidence
     page.done.first_day.setText(typed[0])
     page.done.last_day.setText(typed[1])
     choose(storing, page.export)
@@ -463,7 +463,7 @@ def test_amount_does_not_repeat_the_title_of_its_column(storing):
     data = b"name,iban,amount\nAlba Ltd,DE89370400440532013000,1900.00\n"
     storing.request(replace(storing.a_signing(), payload=ecdsa(data, "pay.csv")))
     storing.select_page(EVIDENCE)
-    assert column(storing.controller.evidence.done.rows, 3) == ["1,900.00"]
+    assert column(storing.controller.features.evidence.done.rows, 3) == ["1,900.00"]
 
 
 def test_receipt_is_checked_with_the_roster_of_its_execution(storing):
@@ -472,7 +472,7 @@ def test_receipt_is_checked_with_the_roster_of_its_execution(storing):
         storing.context.roster_file,
     )
     roster_file.save(replace(roster_file.load(), members=()))
-    storing.controller.evidence.check_receipt(path)
+    storing.controller.features.evidence.check_receipt(path)
     storing.settle()
     text = visible_text(storing.dialog(ReceiptDialog))
     assert "2 of its approvals are counted" in text

@@ -65,7 +65,7 @@ def test_plan_page_appears_if_the_tab_is_left_while_it_loads(stage, jobs):
 def test_setup_is_disabled_without_setup_dependencies(qtbot, tmp_path):
     stage = CoordinatorStage(qtbot, tmp_path)
     stage.open_window().select_page(SETUP)
-    assert "cannot set up" in visible_text(stage.controller.setup)
+    assert "cannot set up" in visible_text(stage.controller.features.setup)
     stage.close()
 
 
@@ -233,13 +233,13 @@ def test_deleting_embedded_cluster_says_so_disconnects_and_does_not_recreate_it(
 
 def test_cost_reminder_is_shown_on_all_tabs_until_dismissed(stage):
     controller = stage.open_window()
-    controller.setup.reminded.emit("An HSM is running and being charged.")
+    controller.features.setup.reminded.emit("An HSM is running and being charged.")
     controller.select_page(CEREMONY)
-    assert "An HSM is running and being charged." in visible_text(controller.reminder)
-    controller.reminder.go.click()
-    assert controller.setup.isVisible()
-    controller.reminder.dismiss.click()
-    assert not controller.reminder.isVisible()
+    assert "An HSM is running and being charged." in visible_text(controller.features.reminder)
+    controller.features.reminder.go.click()
+    assert controller.features.setup.isVisible()
+    controller.features.reminder.dismiss.click()
+    assert not controller.features.reminder.isVisible()
 
 
 def test_finish_connects_window_to_cluster(stage):
@@ -284,7 +284,7 @@ def test_real_cluster_shows_its_cost_and_causes_reminder(stage):
     assert cost.isVisible()
     assert cost.amount.text() == f"EUR {40 * price_of(stage.context.settings).per_hsm_hour:.2f}"
     assert cost.message_label.text().startswith("2 HSMs since")
-    assert controller.reminder.isVisible()
+    assert controller.features.reminder.isVisible()
     stage.click(stage.page.progress.new_plan)
     assert f"A new plan does not delete {cluster_id}" in visible_text(stage.page.notice)
 

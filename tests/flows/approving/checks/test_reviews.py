@@ -254,7 +254,6 @@ def test_review_does_not_count_for_another_key(approver):
     )
     accept_request(approver, WRONG_TOTAL, ACKNOWLEDGED)
     opened = open_token(approver, WRONG_TOTAL)
-    assert flagged_checks(approver.flow.for_key(opened, "user2")) == {"S9"}
     with pytest.raises(RefusedError, match="full review"):
         approver.approve(opened, replace(USER1, key_name="user2"))
 

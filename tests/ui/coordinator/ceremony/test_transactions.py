@@ -363,7 +363,7 @@ def test_report_lists_only_the_ceremonies_of_the_same_attempt_to_sign_a_transact
     assert "these 3 receipts" in visible_text(stage.dialog(ReceiptCodeDialog))
     window.press(stage.dialog(ReceiptCodeDialog).cancel)
     assert window.outcome.steps.marks[-1] == "good"
-    paper, every = stage.controller.evidence.done.report.paper, (*cancelled, *signed)
+    paper, every = stage.controller.features.evidence.done.report.paper, (*cancelled, *signed)
 
     def named(part):
         text = f"covers only signature {part} of 3"
@@ -372,7 +372,7 @@ def test_report_lists_only_the_ceremonies_of_the_same_attempt_to_sign_a_transact
 
     window.press(window.outcome.report)
     assert named(1) == [ceremony.id for ceremony in signed]
-    stage.controller.show_report(cancelled[1].id)
+    stage.controller.features.show_report(cancelled[1].id)
     assert named(2) == [ceremony.id for ceremony in cancelled]
 
 
