@@ -40,7 +40,7 @@ NEVER_ONE = (
     *("Expires in {count} days", "{count} certificates selected"),
     *("{count} different assets", "Changed lines and fields"),
     *("Some files in the folder", "{folder} already contains"),
-    *("Losing {losses}", "The IBAN in"),
+    *("Losing {losses}", "The IBAN in", "{count} files: {names}"),
     *("Only the first {count} of", "The header states"),
     *("For each key, the history", "The validity period for"),
     *("There are {count} different sheets", "It contains {size} bytes, but an"),

@@ -274,12 +274,28 @@ def write_private_file(path: Path, data: bytes) -> None:
 def write_and_record(
     path: Path, data: bytes, journal: Journal, event: JournalEvent, **facts: Fact
 ) -> None:
-    """Write a new file and record its SHA-256 in the journal.
+    """Write a new file, or reuse an identical one, and record its SHA-256 in the journal.
 
     The file is kept even if the journal cannot be written.
     """
-    write_file(path, data)
+    if not contains(path, data):
+        write_file(path, data)
     record_saved(path, data, journal, event, **facts)
+
+
+def contains(path: Path, data: bytes) -> bool:
+    with suppress(FileAccessError):  # a missing, larger or unreadable file
+        return read_file(path, len(data)) == data
+    return False
+
+
+def name_for(folder: Path, stem: str, ending: str, data: bytes) -> Path:
+    """Return the first numbered name that is free or already contains ``data``."""
+    return next(
+        path
+        for path in names_in(folder, stem, ending)
+        if not time_limited(folder, partial(os.path.lexists, path)) or contains(path, data)
+    )
 
 
 def record_saved(

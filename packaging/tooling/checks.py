@@ -106,6 +106,7 @@ def check(python: str, rest: Sequence[str]) -> list[str]:
         ExitStack() as stack,
     ):
         variables = home | order_of_sets(rest)
+        variables.pop("PYTHONDONTWRITEBYTECODE", None)  # Each process would compile everything.
         types = [
             stack.enter_context(
                 subprocess.Popen(

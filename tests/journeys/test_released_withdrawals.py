@@ -125,7 +125,15 @@ def test_interrupted_acceptance_is_completed_before_the_next_signature(team):
 @pytest.mark.parametrize(
     ("name", "old", "new", "expected"),
     [
-        ("corrected", "payee,", "Payee,", [("has the same payments and date as", "corrected")]),
+        (
+            "corrected",
+            "payee,",
+            "Payee,",
+            [
+                ("has the same payments and date as", "corrected"),
+                ("repeats payments in", "invoices"),
+            ],
+        ),
         (
             "bonus",
             "3977.00",
@@ -135,7 +143,7 @@ def test_interrupted_acceptance_is_completed_before_the_next_signature(team):
     ],
     ids=["replaced", "different"],
 )
-def test_repeat_is_refused_for_each_file_that_was_not_replaced(team, name, old, new, expected):
+def test_repeat_is_refused_for_each_file_that_has_its_payments(team, name, old, new, expected):
     file = edited_copy(team, name, old, new)
     places = ("--out-token", team / "token.json", "--watch", team / "drive")
     ended = run_as_owner(

@@ -24,8 +24,8 @@ WIDTH, HEIGHT = 1024, 700
     ("width", "height", "language", "percent"),
     [
         (1024, 600, "en", 100),
-        (1024, 600, "en", 150),
-        (1024, 600, "de", 100),
+        pytest.param(1024, 600, "en", 150, marks=pytest.mark.thorough),
+        pytest.param(1024, 600, "de", 100, marks=pytest.mark.thorough),
         (1024, 600, "de", 150),
         (800, 600, "en", 100),
     ],

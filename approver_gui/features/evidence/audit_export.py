@@ -537,7 +537,7 @@ def instructions(
         rehearsals_message(rehearsals) if rehearsals else "",
         say("Missing or damaged at the time of the export:") if notes else "",
         *notes,
-        say("What some valid receipts do not prove:") if token_only else "",
+        say("What some verified receipts do not prove:") if token_only else "",
         token_only_note(token_only) if token_only else "",
         say(
             "A ceremony belongs to the period of its execution, or of its start if there is"

@@ -354,7 +354,7 @@ def test_report_lists_journal_entries_and_saved_signature_path(registry, tmp_pat
     (journalled,) = ceremonies_in_journal(registry.entries())
     bare = replace(registry.report_context(), entries=(), last_seal="")
     report = report_of_journalled_ceremony(journalled, bare)
-    assert str(report_rows(report)["Valid until"]) == "not recorded (not recorded)"
+    assert "Valid until" not in report_rows(report)
     assert report_table(report, "Approvals") == [
         ("user1", "not recorded"),
         ("user2", "not recorded"),

@@ -263,7 +263,7 @@ def equal_monthly_runs(approver):
 
 @situation(None, [])
 def equal_weekly_runs(approver):
-    return repeat_equal_runs(approver, 7)
+    return repeat_equal_runs(approver, 7, acknowledged=2)
 
 
 @situation(None, [])

@@ -97,10 +97,11 @@ def test_only_the_200_newest_operation_folders_are_searched(tmp_path):
     assert sorted(path for path, _file in found) == sorted(paths[1:])
 
 
-def test_only_own_rejections_are_returned_oldest_first():
+def test_rejections_by_anyone_are_returned_oldest_first():
     late, early = (Path("a"), rejection_of(seconds=2)), (Path("b"), rejection_of(seconds=1))
-    found = [late, (Path("c"), rejection_of(key=another_key)), early]
-    assert unrecorded_rejections(found, OperationRecords(), own_keys) == [early, late]
+    other = Path("c"), rejection_of(key=another_key)
+    found = unrecorded_rejections([late, other, early], OperationRecords(), own_keys)
+    assert found == [other, early, late]
 
 
 @pytest.mark.parametrize(

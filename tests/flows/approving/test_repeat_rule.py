@@ -327,7 +327,7 @@ def test_batch_compares_its_files_by_the_same_rule(approver, first, second, due_
 
 
 def test_batch_signs_two_weeks_of_a_known_weekly_routine(approver):
-    assert live_through(approver, [(staff("Wages"), 7)] * 3) == []
+    assert live_through(approver, [(staff("Wages"), 7)] * 3) == [2]  # It is asked once.
     paths = [send_payments(approver, staff("Wages"), due_in=days) for days in (0, 7)]
     assert len(plan_batch(approver.flow, paths, USER1).ready) == 2
 

@@ -33,7 +33,13 @@ SHOWN = (
     Kind.ABSENT_DRIVE,
     Kind.APPROVED_STOP,
 )
-NAMED = (Kind.REJECTION, Kind.UNVERIFIED_REJECTION, Kind.POSSIBLE_REJECTION, Kind.SILENT_FOLDER)
+NAMED = (
+    Kind.REJECTION,
+    Kind.UNVERIFIED_REJECTION,
+    Kind.POSSIBLE_REJECTION,
+    Kind.SILENT_FOLDER,
+    Kind.NEWER_POLICY,
+)
 
 
 def an_objection(kind=Kind.REJECTION, text="No.", **fields) -> Objection:
@@ -173,7 +179,7 @@ def test_clearance_lists_the_rejections_and_what_was_not_checked():
     clearance = decide(objections * 2, "why", objections)
     assert clearance.overridden == ("REJECTION", "UNVERIFIED_REJECTION")
     assert clearance.facts()["findings"] == (
-        *("POSSIBLE_REJECTION", "UNRELATED_FILE", "UNVERIFIED_REJECTION"),
+        *("NEWER_POLICY", "POSSIBLE_REJECTION", "UNRELATED_FILE", "UNVERIFIED_REJECTION"),
         *("SILENT_FOLDER", "UNRELATED_SILENT_FOLDER"),
     )
 

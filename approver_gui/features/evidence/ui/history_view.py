@@ -3,7 +3,7 @@
 
 import re
 from collections.abc import Callable, Iterable, Sequence
-from datetime import date
+from datetime import UTC, date
 from functools import partial
 
 from PySide6.QtCore import Qt, Signal
@@ -24,7 +24,7 @@ from approver_gui.flows.ceremony.operations.signatures import StoredSignature
 from approver_gui.flows.ceremony.receipts import ENDING
 from approver_gui.flows.user_files import write_and_record
 from approver_gui.journal import JournalEvent
-from approver_gui.text import Figures, Sentence, short_time
+from approver_gui.text import Figures, Sentence
 from approver_gui.ui.controls.blocks import MoreMenu, icon_button
 from approver_gui.ui.controls.dialogs import (
     TaskDialog,
@@ -395,7 +395,7 @@ def _table() -> Table[PastOperation]:
             lambda operation: translate(operation.status),
             lambda operation: operation.verdict,
         ),
-        Column(tr("Started"), lambda operation: short_time(operation.at)),
+        Column(tr("Time"), lambda it: f"{it.decided_at.astimezone(UTC):%Y-%m-%d %H:%M:%S} UTC"),
         Column(tr("File or operation"), _subject),
         Column(tr("Amount"), _total),
         Column(tr("Approved by"), lambda operation: operation.cells.get("approvers", "")),

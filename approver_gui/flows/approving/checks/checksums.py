@@ -12,6 +12,7 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from enum import Enum, auto
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from approver_gui.flows.approving.checks.content_checks import COMPARISON_ADVICE
 from approver_gui.flows.approving.checks.reviews import scope_of
@@ -19,7 +20,7 @@ from approver_gui.flows.approving.files.folder_search import HashedFile
 from approver_gui.flows.approving.files.related_files import AttachedSheet
 from approver_gui.flows.approving.record import CHECKSUM_EVENTS, OperationRecords
 from approver_gui.journal import Entry, JournalEvent
-from approver_gui.parsing.checksum_lists import ListedChecksum, parse_checksums
+from approver_gui.parsing.checksum_lists import parse_checksums
 from approver_gui.signing.checks import Finding, Verdict, note
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.content import RejectionScope, content_digest
@@ -32,6 +33,9 @@ from approver_gui.tokens.sheet import (
     SheetPayload,
     impossible_signing,
 )
+
+if TYPE_CHECKING:
+    from approver_gui.parsing.checksum_lists import ListedChecksum
 
 _NOT_COMPARED = say("Not compared")
 _LIST_START = 16 * 1024  # characters

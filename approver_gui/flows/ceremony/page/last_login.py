@@ -7,6 +7,7 @@ from heapq import merge
 from approver_gui.flows.cluster.cluster_identity import KnownCluster
 from approver_gui.flows.cluster.cluster_selection import CLUSTER
 from approver_gui.hsm.answers import UserRef
+from approver_gui.hsm.types import Role
 from approver_gui.journal import Entry, Journal, JournalEvent
 
 
@@ -14,6 +15,7 @@ def last_login(journal: Journal, cluster: KnownCluster | None) -> UserRef | None
     """Return the user of the last successful login to a coordinator's session.
 
     People also log in briefly during a set-up or to register a key. Those logins do not count.
+    Nor do an admin's, because a password typed by habit could lock the only admin for good.
     Returns None if there was no other login. Raises JournalError.
     """
     login = None
@@ -23,7 +25,8 @@ def last_login(journal: Journal, cluster: KnownCluster | None) -> UserRef | None
             return login
         if entry.event == JournalEvent.LOGGED_IN and not is_brief:
             # Only a session's first login counts, because logging out ends the session.
-            login = UserRef(entry.text("username"), entry.text("role"))
+            is_admin = entry.text("role") == Role.ADMIN
+            login = None if is_admin else UserRef(entry.text("username"), entry.text("role"))
         # Only the logout that ends a brief login names its user.
         is_brief = entry.event == JournalEvent.LOGGED_OUT and bool(entry.text("username"))
     return None

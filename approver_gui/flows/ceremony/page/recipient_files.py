@@ -45,7 +45,12 @@ from approver_gui.flows.ceremony.sheets import place_for
 from approver_gui.flows.ceremony.transactions import transaction_of
 from approver_gui.flows.folder_timeout import require_response, time_limited
 from approver_gui.flows.receipts import receipt_file
-from approver_gui.flows.user_files import names_in, portable_file_name, read_file, write_file
+from approver_gui.flows.user_files import (
+    contains,
+    names_in,
+    portable_file_name,
+    write_file,
+)
 from approver_gui.hsm.types import Hash, Mechanism
 from approver_gui.journal import Journal
 from approver_gui.keys.pem import public_der
@@ -88,14 +93,16 @@ class RecipientFiles:
 
     def require_unused_names(self, folder: Path) -> None:
         """Refuse a folder in which these names belong to another signature."""
-        if not _contains(folder / self.signature_name, self._binary):
+        forms = (OutputForm.BASE64, OutputForm.DER, OutputForm.RAW)
+        own = {propose_name(self.stem, form): content(self.encodings, form) for form in forms}
+        if not any(contains(folder / name, data) for name, data in own.items()):
             names = (self.stem + COMMAND_ENDING, receipt_name(self.signature_name))
             require_unused(folder, (self.signature_name, *names))
 
     def has_other_signature(self, folder: Path) -> bool:
         """Return whether the file in which recipients expect this signature has another."""
         path = folder / _usual_name(self.payload)
-        return os.path.lexists(path) and not _contains(path, self._binary)
+        return os.path.lexists(path) and not contains(path, self._binary)
 
     @property
     def _binary(self) -> bytes:
@@ -358,15 +365,9 @@ def _write_once(paths: Iterable[Path], data: bytes, write: Callable[[Path], obje
         if not time_limited(path.parent, partial(os.path.lexists, path)):
             write(path)
             return path
-        if _contains(path, data):
+        if contains(path, data):
             return path
     raise AssertionError("names_in raises an error if it runs out of names")
-
-
-def _contains(path: Path, data: bytes) -> bool:
-    with suppress(FileAccessError):  # a missing, larger or unreadable file
-        return read_file(path, len(data)) == data
-    return False
 
 
 def _form(payload: Payload) -> OutputForm:

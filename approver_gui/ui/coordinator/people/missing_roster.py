@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The questions at a login to a cluster whose roster is not on this computer."""
+"""The question at a login to a cluster whose roster is not on this computer."""
 
 from collections.abc import Callable
 
@@ -9,58 +9,28 @@ from PySide6.QtWidgets import QWidget
 from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony.coordinator import CoordinatorFlow
 from approver_gui.flows.ceremony.model import CoordinatorState, LoggedIn
-from approver_gui.flows.ceremony.session import may_be_first_use, record_answer
+from approver_gui.flows.ceremony.session import may_be_first_use, record_first_use
 from approver_gui.flows.people.roster import RosterReview
 from approver_gui.ui.controls.dialogs import TaskDialog, ask_file, if_open
-from approver_gui.ui.controls.layouts import FlowLayout, vbox
-from approver_gui.ui.controls.page_stack import scaled
+from approver_gui.ui.controls.layouts import FlowLayout
 from approver_gui.ui.controls.theme import tr
-from approver_gui.ui.controls.widgets import Label, RadioButton, button
+from approver_gui.ui.controls.widgets import button
 from approver_gui.ui.coordinator.context import CoordinatorContext
 from approver_gui.ui.coordinator.people.team_page import TeamPage
 
-INDENT = 26  # the width of a radio button's indicator, in pixels
-
-
-class FirstLoginDialog(TaskDialog):
-    """A dialog that asks whether the team has had a roster. No answer is preselected."""
-
-    def __init__(self, parent: QWidget) -> None:
-        question = tr("Has your team used Approver GUI with this cluster before?")
-        super().__init__(question, tr("Continue"), parent)
-        self.no = self._answer(
-            tr("No, this is the first time"), tr("Next, add the approvers' public keys.")
-        )
-        self.yes = self._answer(
-            tr("Yes, on this or another computer"),
-            tr(
-                "Next, restore the records, so that your approval policy and earlier rejections"
-                " still apply."
-            ),
-        )
-        self.cancel.setText(tr("Log out"))
-
-    def _answer(self, text: str, next_step: str) -> RadioButton:
-        answer = RadioButton(text)
-        answer.setAccessibleDescription(next_step)
-        answer.toggled.connect(lambda _on: self.refresh())
-        remark = Label(next_step, role="muted", wrap=True)
-        remark.setContentsMargins(scaled(INDENT), 0, 0, 0)
-        self.put_above(vbox(None, answer, remark, spacing=2))
-        return answer
-
-    def missing_input(self) -> str:
-        return "" if self.no.isChecked() or self.yes.isChecked() else tr("Choose an answer.")
-
-    def entered_values(self) -> bool:
-        return self.yes.isChecked()
-
 
 class NoRosterDialog(TaskDialog):
-    """A dialog that stays open until there is a roster, it is waived, or the user logs out."""
+    """A dialog that stays open until there is a roster, it is waived, or the user logs out.
+
+    With ``add_keys``, the user can also say that the team has never had a roster.
+    """
 
     def __init__(
-        self, context: CoordinatorContext, page: Callable[[], TeamPage], parent: QWidget
+        self,
+        context: CoordinatorContext,
+        page: Callable[[], TeamPage],
+        parent: QWidget,
+        add_keys: Callable[[], None] | None = None,
     ) -> None:
         question = tr("This computer has no roster for this cluster")
         super().__init__(
@@ -69,8 +39,19 @@ class NoRosterDialog(TaskDialog):
         self._context = context
         self._page = page
         self.is_asking = needs_roster(context.state)
+        self.first_use = button(tr("First use: add public keys..."), self._record_first_use)
+        self._add_keys = add_keys
+        if add_keys:
+            self.note(tr("Is this your team's first use of Approver GUI with this cluster?"))
+            self.put_above(FlowLayout(self.first_use))
         self.note(
             tr(
+                "If your team has used it before, the approvers' keys, the approval policy and"
+                " earlier rejections are missing here. An operation that was rejected could be"
+                " executed."
+            )
+            if add_keys
+            else tr(
                 "The cluster has registered approvers, but their keys, the approval policy and"
                 " earlier rejections are not on this computer. An operation that was rejected"
                 " could be executed."
@@ -93,6 +74,13 @@ class NoRosterDialog(TaskDialog):
 
     def submit(self) -> None:
         self._context.do(lambda flow: flow.session.waive_roster(), failed=self.fail)
+
+    def _record_first_use(self) -> None:
+        def done(_state: LoggedIn) -> None:
+            if self._add_keys:
+                self._add_keys()
+
+        self._context.do(lambda flow: record_first_use(flow.session), done, self.fail)
 
     def reject(self) -> None:
         """Close the dialog and log out. If that fails, the window asks again."""
@@ -152,37 +140,10 @@ class FirstLogin(QObject):
             self._context.do(is_open_question, self._open, failed)
 
     def _open(self, is_open_question: bool) -> None:
-        is_needed = needs_roster(self._context.state) and self._window.isVisible()
-        self._is_asking = is_needed and is_open_question
-        if self._is_asking:
-            dialog = FirstLoginDialog(self._window)
-            dialog.rejected.connect(self._log_out)
-            dialog.open_for(lambda used_before: self._answer(dialog, used_before=used_before))
-        elif is_needed:
-            NoRosterDialog(self._context, self._page, self._window).open()
-
-    def _log_out(self) -> None:
-        """Log out, unless the session has ended. If that fails, the window asks again."""
         self._is_asking = False
-        self._context.do(
-            lambda flow: isinstance(flow.session.state, LoggedIn) and flow.session.log_out()
-        )
-
-    def _answer(self, dialog: FirstLoginDialog, *, used_before: bool) -> None:
-        def record(flow: CoordinatorFlow) -> None:
-            flow.session.set_state(
-                record_answer(
-                    flow.session.journal, flow.session.require_login(), used_before=used_before
-                )
-            )
-
-        def done(_none: None) -> None:
-            dialog.succeed()
-            self._open(False)
-            if not used_before:
-                self._add_keys()
-
-        self._context.do(record, done, dialog.fail)
+        if needs_roster(self._context.state) and self._window.isVisible():
+            add_keys = self._add_keys if is_open_question else None
+            NoRosterDialog(self._context, self._page, self._window, add_keys).open()
 
 
 def needs_roster(state: CoordinatorState) -> bool:

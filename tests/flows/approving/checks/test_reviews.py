@@ -324,7 +324,8 @@ def test_token_that_repeats_a_payment_is_not_confirmed_with_the_batch(approver):
     tokens = [open_token(approver, data) for data in files]
     # The last file was accepted despite the repetition; the others were reviewed before it.
     assert [flagged_checks(opened) for opened in tokens] == [{"S10"}, {"S10"}, set()]
-    assert BatchReview.of(tokens).ready == (tokens[2],)
+    assert BatchReview.of(tokens).ready == ()  # It clashes with both.
+    assert BatchReview.of(tokens[2:]).ready == (tokens[2],)
 
 
 def test_comparison_digest_is_the_hash_of_the_request_the_sheet_or_a_sheetless_token(approver):

@@ -101,7 +101,8 @@ def deliver(coordinator, ceremony, error):
         asked.append(request)
         raise error
 
-    return asked, str(via_executor.deliver_rejections(ask, ceremony, coordinator.journal))
+    about = ceremony, ceremony.operation, coordinator.journal
+    return asked, str(via_executor.deliver_rejections(ask, *about))
 
 
 @pytest.mark.parametrize(

@@ -253,7 +253,7 @@ def test_late_rejection_names_its_user_operation_and_reasons(coordinator, execut
         "Describe what you agreed with the approver.",
     )
     for _ in range(2):
-        close_late_rejections(journal, late_rejections(journal), "r" * 501)
+        close_late_rejections(journal, late_rejections(journal), "r" * 499 + "st")
     (entry,), (closed,) = (
         journal.find(JournalEvent.LATE_REJECTION_CLOSED),
         late_rejections(journal),
@@ -263,7 +263,7 @@ def test_late_rejection_names_its_user_operation_and_reasons(coordinator, execut
         "operation_id": op_id,
         "rejection": late.recorded.id,
         "username": "user3",
-        "reason": "r" * 500,
+        "reason": "r" * 499 + "s",
     }
     advice = f"The warning was closed at {utc(entry.at)} with this reason: rrr"
     assert str(closed.advice()).startswith(advice)

@@ -58,7 +58,7 @@ def test_changed_account_is_followed_by_its_explanation_and_instruction(approver
     assert "Person 4" in text
     assert instruction.startswith("Verify each row")
     assert str(HARMLESS.words) in further
-    assert further[-1].startswith("Payees that you need to verify")
+    assert further[-1].startswith("Flagged payees")
     assert str(EARLIER.words) in visible_text(banner.notes)
 
 

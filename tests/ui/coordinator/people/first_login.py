@@ -1,11 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
 """Logs in on a computer that has no roster."""
 
-from approver_gui.ui.coordinator.people.missing_roster import FirstLoginDialog, NoRosterDialog
+from approver_gui.ui.coordinator.people.missing_roster import NoRosterDialog
 
 
 def is_asked_for_roster(stage):
-    return bool(stage.dialogs(NoRosterDialog) or stage.dialogs(FirstLoginDialog))
+    return bool(stage.dialogs(NoRosterDialog))
 
 
 def login_asks_for_roster(stage):

@@ -12,7 +12,7 @@ from approver_gui.keys.team.roster import dump
 from approver_gui.tokens.voters import Policy
 from approver_gui.ui.coordinator.controller import TEAM
 from approver_gui.ui.coordinator.people.keys_dialog import PublicKeysDialog
-from approver_gui.ui.coordinator.people.missing_roster import FirstLoginDialog, NoRosterDialog
+from approver_gui.ui.coordinator.people.missing_roster import NoRosterDialog
 from approver_gui.ui.coordinator.people.people_dialogs import ReviewDialog
 from tests.flows.cluster_harness import a_roster
 from tests.flows.harness import pem_of
@@ -36,10 +36,9 @@ def stage(qtbot, tmp_path):
     stage.close()
 
 
-def answer_no(stage):
+def choose_first_use(stage):
     assert login_asks_for_roster(stage)
-    stage.dialog(FirstLoginDialog).no.click()
-    stage.press(stage.dialog(FirstLoginDialog).primary)
+    stage.press(stage.dialog(NoRosterDialog).first_use)
     stage.settle()
     return stage.dialog(PublicKeysDialog)
 
@@ -65,57 +64,48 @@ def answers(stage):
 
 
 @pytest.mark.parametrize("names", [USERS[4:], USERS])
-def test_first_login_takes_seven_clicks_for_any_number_of_keys(stage, names):
+def test_first_login_takes_six_clicks_for_any_number_of_keys(stage, names):
     files = [stage.write_file(public_pem(name), f"{name}.pub") for name in names]
     assert login_asks_for_roster(stage)
     user = WindowUser(stage, effort := Effort(), by_keyboard=False)
-    assert not user.controls(type(user.front.primary), "Continue")
-    user.click("No, this is the first time")
-    user.click("Continue")
+    user.click("First use")
     user.click_and_choose("Add files", *files)
     assert not user.front.primary.isEnabled()
     user.click("I compared these fingerprints")
     user.click(f"Add {len(names)} keys")
-    assert len(effort.clicks) + 1 <= 7  # A file choice counts as two clicks.
+    assert len(effort.clicks) + 1 <= 6  # A file choice counts as two clicks.
     assert user.front is stage.window
     assert keys_of(stage) == {name: key_of(name).public for name in names}
     assert answers(stage) == [False]
     assert not login_asks_for_roster(stage)
 
 
-def test_question_is_repeated_after_yes_or_logging_out_but_not_after_no(stage):
+def test_question_is_repeated_after_logging_out_but_not_after_the_first_use(stage):
     assert login_asks_for_roster(stage)
-    dialog = stage.dialog(FirstLoginDialog)
-    assert (dialog.no.isChecked(), dialog.yes.isChecked()) == (False, False)
-    stage.press(dialog.cancel)
+    stage.press(stage.dialog(NoRosterDialog).cancel)
     assert isinstance(stage.context.state, SignedOut)
-    stage.log_in()
-    stage.dialog(FirstLoginDialog).yes.click()
-    stage.press(stage.dialog(FirstLoginDialog).primary)
-    assert "only if both are lost" in visible_text(stage.dialog(NoRosterDialog))
-    stage.press(answer_no(stage).cancel)
-    assert answers(stage) == [True, False]
+    stage.press(choose_first_use(stage).cancel)
+    assert answers(stage) == [False]
     assert not login_asks_for_roster(stage)
 
 
 def test_question_is_skipped_if_the_journal_records_a_roster_that_is_now_lost(stage):
-    dialog = answer_no(stage)
+    dialog = choose_first_use(stage)
     add(stage, dialog, ("user2.pub", public_pem("user2")))
     confirm(stage, dialog)
     stage.context.roster_file.path.unlink()
     assert login_asks_for_roster(stage)
-    assert stage.dialogs(NoRosterDialog)
-    assert not stage.dialogs(FirstLoginDialog)
+    assert not stage.dialog(NoRosterDialog).first_use.isVisible()
 
 
 def test_roster_of_another_cluster_does_not_skip_the_question(stage):
     stage.journal.record(JournalEvent.KEY_CHANGED, cluster="another", user="crypto-user/user2")
     assert login_asks_for_roster(stage)
-    assert stage.dialogs(FirstLoginDialog)
+    assert stage.dialog(NoRosterDialog).first_use.isVisible()
 
 
 def test_owner_can_be_corrected_and_a_change_needs_a_new_confirmation(stage):
-    dialog, user = answer_no(stage), WindowUser(stage, Effort(), by_keyboard=False)
+    dialog, user = choose_first_use(stage), WindowUser(stage, Effort(), by_keyboard=False)
     add(stage, dialog, ("user2.pub", public_pem("user3")), ("public.pem", public_pem("user2")))
     user.click("I compared")
     user.read("Choose the user that public.pem belongs to")
@@ -128,7 +118,7 @@ def test_owner_can_be_corrected_and_a_change_needs_a_new_confirmation(stage):
 
 
 def test_private_key_is_refused_and_a_shared_key_is_a_stop(stage):
-    dialog, user = answer_no(stage), WindowUser(stage, Effort(), by_keyboard=False)
+    dialog, user = choose_first_use(stage), WindowUser(stage, Effort(), by_keyboard=False)
     shared = [(f"{name}.pub", public_pem("user2")) for name in ("user2", "user3")]
     add(stage, dialog, ("user1.pem", pem_of(key_of("user1"))), *shared)
     assert "user1.pem" in visible_text(dialog.refused)
@@ -179,7 +169,7 @@ def test_keys_are_refused_if_the_roster_changed_during_the_review(logged_in_ui):
 
 
 def test_people_tab_reopens_the_key_dialog_and_imports_a_dropped_roster(stage):
-    stage.press(answer_no(stage).cancel)
+    stage.press(choose_first_use(stage).cancel)
     user = WindowUser(stage, Effort(), by_keyboard=False)
     stage.select_page(TEAM)
     stage.settle()

@@ -230,12 +230,15 @@ class ApproverPreview(QWidget):
             self.file.setItemIcon(index, mark(Verdict.DOUBT) if count else QIcon())
         warnings = self.preview.warnings if self.preview and len(counts) == 1 else ()
         stops = sum(finding.verdict is Verdict.STOP for finding in warnings)
+        self.status.show()
         if not self.is_complete:
             self.status.show_status("clock", tr("Checking..."))
         elif stops:
             self.status.show_status("stop", tr("Stops: {count}").format(count=stops))
         elif any(counts):
             self.status.show_status("doubt", tr("Warnings: {count}").format(count=sum(counts)))
+        elif not self._has_payments():
+            self.status.hide()
         elif not self._has_approvers:
             self.status.show_status("note", tr("Not compared with earlier operations."))
         else:
@@ -243,3 +246,7 @@ class ApproverPreview(QWidget):
                 "note",
                 tr("Not yet compared with earlier approvals. Approvers may see warnings."),
             )
+
+    def _has_payments(self) -> bool:
+        content = self.preview.attached_sheet.preview if self.preview else None
+        return bool(content and content.comparable_facts.payments)
