@@ -11,6 +11,7 @@ from approver_gui.cli.coordinator.execute_session import ExecuteContext
 from approver_gui.flows.ceremony.reviews.requests import RequestStore
 from approver_gui.flows.cluster.cluster_connection import Embedded
 from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
+from approver_gui.flows.gate.names import rejection_name, scope_digest
 from approver_gui.tokens.request_file import parse_request
 from tests.cli.codes import DONE
 from tests.cli.console import PASSPHRASE, Console, run_directly
@@ -45,6 +46,13 @@ def save_replies(path: Path, *names: str, make=acceptance_of) -> list[Path]:
     for name, data in files.items():
         (path.parent / name).write_bytes(data)
     return [path.parent / name for name in files]
+
+
+def despite(path: Path, name: str) -> tuple[str, str]:
+    """Return the option that passes a user's rejection of a request."""
+    return "--despite", rejection_name(
+        name, scope_digest(parse_request(path.read_bytes()).sheet)
+    )
 
 
 def approver_console(terminal: ExecuteHarness, name: str) -> Console:

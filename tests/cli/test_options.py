@@ -198,6 +198,17 @@ def test_role_of_an_executor_login_defaults_to_crypto_user():
     )
 
 
+@pytest.mark.parametrize("option", ["--sign a", "--key k", "--as user1", "--out o"])
+def test_repeated_file_or_user_is_refused_unless_it_is_the_same(option, capsys):
+    line = (
+        "request create --connect local --as user1 --role crypto-user --key k --sign a --out o"
+    )
+    parse_arguments(f"{line} {option}".split())
+    with pytest.raises(SystemExit):
+        parse_arguments(f"{line} {option}2".split())
+    assert f"{option.split()[0]} can be given only once" in capsys.readouterr().err
+
+
 def test_options_fills_inherited_fields_and_groups():
     line = "cluster authority request ours --out a.csr --country DE --passphrase-fd 3"
     command_line = parse_arguments(line.split())

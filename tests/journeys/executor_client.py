@@ -14,7 +14,7 @@ from approver_gui.keys.team.signers import signature_over
 from approver_gui.tokens import rejection
 from approver_gui.tokens.operation_file import parse_operation
 from tests.cli.codes import DONE
-from tests.cli.console import CommandResult, fail_on_prompt
+from tests.cli.console import CommandResult, fail_on_prompt, last_given
 from tests.features.executor.harness import LABEL, OWNER, ExecutorHost, now
 from tests.hsm.approvers import approved, approved_sheet, key_of
 from tests.keys.stand_ins import FAST_ARGON2, raise_no_keyring
@@ -60,7 +60,7 @@ class ExecutorClient:
             raise_no_keyring,
             FAST_ARGON2,
         )
-        code = main(["--home", str(self.folder / "home"), *map(str, argv)], dependencies)
+        code = main(last_given(["--home", self.folder / "home", *argv]), dependencies)
         return CommandResult(code, out.getvalue(), err.getvalue())
 
     @property

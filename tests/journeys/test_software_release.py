@@ -68,7 +68,8 @@ def request_tokens(journey: SetupJourney, folder: Path, mechanism: str) -> None:
         user.click("Options and details")
     user.select(".*[Mm]echanism", mechanism)
     user.read("not sent with a token: .* Approvers need the author's checksum")
-    user.read("Not yet compared with earlier approvals")  # shown only if there is no warning
+    assert "Warnings" not in user.text
+    assert "Not yet compared" not in user.text  # It has no payments.
     user.click(f"Request {FILE_COUNT} tokens")
     user.read("Send the tokens to the approvers")
     user.click(f"Copy to {journey.tokens.name}")

@@ -87,6 +87,16 @@ def test_other_extensions_keep_their_value_and_critical_flag():
     assert (other.critical, other.value.value) == (True, b"\xffnot DER")
 
 
+@each_kind
+def test_null_after_an_ecdsa_algorithm_is_read_and_still_signed(kind):
+    plain = oid("2a8648ce3d040302")
+    with_null = sequence(plain, b"\5\0")
+    assert load(kind, algorithm=with_null).signature_hash_algorithm.name == "sha256"
+    if kind is not Csr:  # A CSR's algorithm is not signed.
+        mixed = kind(signed_der(kind, algorithm=sequence(plain), outer=with_null))
+        assert not mixed.is_signed_by(signer_of())
+
+
 @pytest.mark.parametrize("kind", [X509Certificate, Crl])
 @pytest.mark.parametrize(
     ("serial", "number"), [(b"", None), (b"\x82\1\0", 0), (b"\x82\1\xfb", -5)]

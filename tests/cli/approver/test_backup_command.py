@@ -46,6 +46,7 @@ def test_code_is_shown_once_and_opens_later_backups_until_it_is_replaced(create,
 
     assert second["recovery_code"] is None
     verified = with_code(new, "verify", second["file"], code, "--json").json
+    assert verified.pop("unusable_keys") == []
     assert verified.items() <= second.items()
     assert {"made_at", "last_seal", "holds", "files"} <= verified.keys()
     assert with_code(new, "verify", third["file"], code).code == LOCKED

@@ -18,6 +18,7 @@ from tests.cli.execute_harness import ExecuteHarness
 from tests.cli.request_steps import (
     approver_console,
     create_request,
+    despite,
     run_in_session,
     save_replies,
 )
@@ -317,7 +318,7 @@ def test_rejection_of_the_request_is_recorded_for_every_token(terminal, is_late)
     if not is_late:
         script.pop(0)()
     options = ("--request", request, "--out", terminal.out, "--override-reason", "checked")
-    ended = terminal.run(*options, "--json", meanwhile=script)
+    ended = terminal.run(*options, *despite(request, "user1"), "--json", meanwhile=script)
     assert "*** REJECTED *** user1 rejected this operation: wrong account" in ended.err
     assert (len(ended.json["rejections"]), ended.json["override_reason"]) == (3, "checked")
 

@@ -196,7 +196,8 @@ def test_coverage_without_an_export_time_ends_with_the_journal(home):
 def test_coverage_names_its_computer_journal_and_span():
     assert str(ExportCoverage("pc", "abc", None, (at(1), at(2))).message()) == rendered(
         "This export covers only one computer (pc, journal abc), from {since} to {until}."
-        " Operations on other computers are not included.",
+        " Of the operations on other computers, it has only the signatures whose receipts this"
+        " one has read.",
         since=at(1),
         until=at(2),
     )
@@ -524,14 +525,14 @@ def test_current_roster_replaces_a_lost_one_and_each_doubt_is_a_note(tmp_path, e
         f"({ceremony.id}): user1, user2 approved the token. The policy did not require signed"
         " sheets, so the receipt does not prove that enough of them saw the whole operation."
     )
-    lost, doubt = texts(notes[2:])
+    (lost,) = texts(notes[2:])
     message = RosterHistory(home.places).of_ceremony(ceremony.id).message()
     assert lost == f"{ceremony.operation_id} ({ceremony.id}): {message}"
-    assert doubt.startswith(f"{ceremony.operation_id} {token_only}")
     (row,) = operation_rows(export_folder)
     assert (export_folder / row["roster"]).read_bytes() == home.roster_store.path.read_bytes()
     assert (export_folder / row["report"]).read_text("utf-8").count(">Warning<") >= 2
-    assert texts(verify_export(export_folder).warnings[2:]) == [doubt]
+    (doubt,) = texts(verify_export(export_folder).warnings[2:])
+    assert doubt.startswith(f"{ceremony.operation_id} {token_only}")
 
 
 def test_unreadable_receipt_is_exported_and_unproven(year_home, coordinator, export_folder):

@@ -141,6 +141,19 @@ def approved_file_is_split(approver):
 @situation(
     None,
     [
+        f"{label}: {NAMES[-1]}{mark}"
+        for label, mark in (("Approved again early", "!"), ("Account not confirmed", ""))
+    ],
+)
+def rest_of_a_split_first_run_has_no_new_payee(approver):
+    approver.approve_file(SALARIES)
+    approver.approve(approver.review(SALARIES[:-1]), ACKNOWLEDGED)
+    return approver.review(SALARIES[-1:])
+
+
+@situation(
+    None,
+    [
         *(f"Approved again early: {name}!" for name in NAMES),
         *(f"New payee: {row.payee}" for row in STRANGERS),
     ],

@@ -85,6 +85,13 @@ def test_wrong_pin_is_rejected_and_no_pin_is_stored(store, tmp_path):
 
 
 @needs_soft_card
+def test_card_process_ignores_the_variables_of_python(store, monkeypatch):
+    monkeypatch.setenv("PYTHONSAFEPATH", "1")
+    monkeypatch.setenv("PYTHONHOME", "/missing")
+    assert store.unlock("mine", Secret(PIN)).sign(bytes(32))
+
+
+@needs_soft_card
 def test_smart_card_key_cannot_be_backed_up_and_deleting_it_leaves_it_on_the_card(store):
     refused(
         "from its smart card",

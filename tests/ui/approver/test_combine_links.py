@@ -273,11 +273,9 @@ def test_new_token_stays_in_combine_without_a_key(keyless_stage):
 
 
 def test_image_of_a_rejection_on_the_signed_page_is_named_like_one(approver):
-    approver.open_files(
-        approver.write_file(BARE_TOKEN, "token.json"),
-        approver.write_file(NEXT_TOKEN, "next.json"),
-    )
+    approver.open(BARE_TOKEN, "token.json")
     reject_with_signature(approver)
+    approver.open(NEXT_TOKEN, "next.json")
     approver.approve()
     view = approver.page.done
     assert view.code.file_stem == "answer"

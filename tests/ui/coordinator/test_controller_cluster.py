@@ -131,6 +131,28 @@ def test_known_clusters_can_be_chosen_by_name(stage):
     assert stage.controller.connecting.way.connection() == WAY
 
 
+def test_only_known_cluster_is_preselected(stage):
+    stage.open_window(WAY)
+    stage.restart().open_window().settle()
+    page = stage.controller.connecting
+    assert (page.known.choice.currentIndex(), page.way.connection()) == (0, WAY)
+
+
+def test_new_operation_returns_to_signing_once_a_rare_form_was_used(stage):
+    stage.open_window().log_in()
+    page = stage.controller.operation
+    page.choose(page.new_key)
+    page.new_key.label.setText("another-key")
+    stage.controller.show_ceremonies()
+    stage.controller.new_operation()
+    assert page.new_key.isVisible()  # It is still being filled in.
+    page.choose(page.attribute)
+    page.attribute.value.setText("renamed")
+    stage.press(page.ask)
+    stage.controller.new_operation()
+    assert page.sign.isVisible()
+
+
 def test_changed_public_key_is_trusted_only_after_confirmation(stage):
     stage.open_window().log_in()
     stage.context.do(

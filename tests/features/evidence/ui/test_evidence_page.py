@@ -434,7 +434,7 @@ def test_export_dialog_writes_the_chosen_period_and_shows_its_warnings(storing, 
     assert "Operations exported: 1" in visible_text(dialog)
     assert "covers only one computer" in visible_text(dialog)
     assert "The period had not ended" in visible_text(dialog)
-    assert "did not require signed sheets" in visible_text(dialog)
+    assert "signed only the token" in (out / "README.txt").read_text("utf-8")
     assert len([*out.glob("receipts/*")]) == 1
     storing.press(dialog.primary)
     assert "already exists" in visible_text(dialog)
@@ -464,6 +464,17 @@ def test_amount_does_not_repeat_the_title_of_its_column(storing):
     storing.request(replace(storing.a_signing(), payload=ecdsa(data, "pay.csv")))
     storing.select_page(EVIDENCE)
     assert column(storing.controller.features.evidence.done.rows, 3) == ["1,900.00"]
+
+
+def test_row_shows_the_time_that_the_filter_uses(storing, berlin):
+    sign(storing)
+    storing.select_page(EVIDENCE)
+    done = storing.controller.features.evidence.done
+    (shown,) = column(done.rows, 1)
+    for field in (done.first_day, done.last_day):
+        field.setText(shown[:10])
+    storing.settle()
+    assert column(done.rows, 1) == [shown] == [f"{storing.clock():%F %T} UTC"]
 
 
 def test_receipt_is_checked_with_the_roster_of_its_execution(storing):

@@ -100,7 +100,7 @@ def ca_computer(qtbot, tmp_path) -> Iterator[SetupStage]:
 
 
 def open_csr(stage: SetupStage, path=None) -> SignCsrDialog:
-    stage.open_window(tab=0).sign_cluster_csr()
+    stage.open_window(tab=0).features.sign_cluster_csr()
     stage.settle()
     dialog = stage.dialog(SignCsrDialog)
     if path:

@@ -101,7 +101,7 @@ def test_new_ca_is_proposed_instead_of_a_rehearsals(stage, is_kept):
 def test_csr_dialog_needs_a_confirmation_for_a_rehearsals_ca(stage):
     rehearse(stage)
     (path := stage.drive / "real.csr").write_bytes(hsm_certificates().csr)
-    stage.open_window(tab=0).sign_cluster_csr()
+    stage.open_window(tab=0).features.sign_cluster_csr()
     stage.settle()
     dialog = stage.dialog(SignCsrDialog)
     stage.choose(path)

@@ -25,10 +25,15 @@ def test_last_login_ignores_other_clusters_and_brief_logins(tmp_path):
         journal.record(JournalEvent.SESSION_OPENED, cluster=cluster)
         register_key(cluster, "bob")
         assert last(cluster) is None
-        journal.record(JournalEvent.LOGGED_IN, cluster=cluster, username=username, role="admin")
+        journal.record(
+            JournalEvent.LOGGED_IN, cluster=cluster, username=username, role="crypto-user"
+        )
         register_key(cluster, "eve")
         journal.record(JournalEvent.LOGGED_OUT, cluster=cluster)
-    assert (last("one"), last("two")) == (UserRef("ann", "admin"), UserRef("sam", "admin"))
+    assert (last("one"), last("two")) == (
+        UserRef("ann", "crypto-user"),
+        UserRef("sam", "crypto-user"),
+    )
 
 
 def test_last_login_is_the_first_of_the_latest_session_that_has_one(tmp_path):
@@ -37,10 +42,26 @@ def test_last_login_is_the_first_of_the_latest_session_that_has_one(tmp_path):
     for usernames in (["ann"], ["sam", *["eve"] * 400], []):  # longer than one block
         journal.record(JournalEvent.SESSION_OPENED)
         for username in usernames:
-            journal.record(JournalEvent.LOGGED_IN, username=username, role="admin")
-    journal.record(JournalEvent.LOGGED_IN, cluster="other", username="bob", role="admin")
+            journal.record(JournalEvent.LOGGED_IN, username=username, role="crypto-user")
+    journal.record(JournalEvent.LOGGED_IN, cluster="other", username="bob", role="crypto-user")
 
-    assert last_login(journal, None) == UserRef("sam", "admin")
+    assert last_login(journal, None) == UserRef("sam", "crypto-user")
     assert [*journal.find_latest_first(JournalEvent.LOGGED_IN)] == [
         *journal.find(JournalEvent.LOGGED_IN)
     ][::-1]
+
+
+def test_admin_is_never_offered(tmp_path):
+    journal = Journal(tmp_path / "journal.jsonl", lambda: NOW)
+
+    def log_in(username, role):
+        journal.record(JournalEvent.SESSION_OPENED)
+        journal.record(JournalEvent.LOGGED_IN, username=username, role=role)
+        return last_login(journal, None)
+
+    assert log_in("admin", "admin") is None
+    assert (
+        log_in("ann", "crypto-user")
+        == log_in("admin", "admin")
+        == UserRef("ann", "crypto-user")
+    )

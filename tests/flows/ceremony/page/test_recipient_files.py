@@ -4,6 +4,7 @@
 import hashlib
 import re
 from dataclasses import replace
+from functools import partial
 
 import pytest
 
@@ -16,6 +17,7 @@ from approver_gui.flows.ceremony.page.recipient_files import (
 )
 from approver_gui.hsm.types import MAX_PAYLOAD_BYTES, Hash, Mechanism
 from approver_gui.keys.algorithms import KeyKind
+from tests.cli.console import everything_below
 from tests.flows.ceremony.executing import execute_ceremony
 from tests.flows.ceremony.recipients import openssl_succeeds, saved_command_succeeds
 from tests.keys.stand_ins import openssl
@@ -79,6 +81,25 @@ def test_command_verifies_only_the_signed_file(coordinator, tmp_path, kind, payl
     (stored,) = store.waiting()
     save_stored(stored, stored.forms(), later / "a.sig.b64", store, coordinator.journal)
     assert (later / "a.verify.txt").read_text() == script
+
+
+@pytest.mark.parametrize("written", [("a.sig.b64",), ("a.sig.b64", "a.receipt.json")])
+def test_interrupted_save_is_finished_with_the_same_name(coordinator, tmp_path, written):
+    coordinator.log_in()
+    coordinator.flow.session.signature_store = store = SignatureStore(tmp_path / "stored")
+    execute(coordinator, ecdsa_payload("a"))
+    (stored,) = store.waiting()
+    (folder := tmp_path / "drive").mkdir()
+    save = partial(
+        save_stored, stored, stored.forms(), folder / "a.sig.b64", store, coordinator.journal
+    )
+    save()
+    complete = everything_below(folder)
+    for path in folder.iterdir():
+        if path.name not in written:
+            path.unlink()
+    save()
+    assert everything_below(folder) == complete
 
 
 def test_command_quotes_unusual_file_names(coordinator, tmp_path):

@@ -22,6 +22,8 @@ def test_preview_shows_payload_warnings_before_sending(operation_ui):
     assert "pay.json" in preview.headline.kicker.text()
     assert preview.status.message_label.text() == "Warnings: 1"
     operation_ui.open_files(b'{"pay": 1}', "pay.json")
+    assert not preview.status.isVisible()
+    operation_ui.open_files(b"name,iban,amount\nAlba,DE89370400440532013000,19.00\n", "pay.csv")
     assert preview.status.message_label.text().startswith("Not yet compared with earlier")
 
 
