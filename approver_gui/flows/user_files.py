@@ -186,7 +186,7 @@ def file_sha256(path: Path) -> str:
 
 
 def unreadable(path: Path, error: OSError) -> FileAccessError:
-    detail = say("{path}: {reason}").format(path=str(path), reason=_reason(error))
+    detail = say("{where}: {why}").format(where=str(path), why=_reason(error))
     hint = say("Check the drive and open the file again.")
     if error.errno in (errno.EACCES, errno.EPERM):
         detail, hint = _forbidden(path)
@@ -380,7 +380,7 @@ def writing(path: Path, *, is_windows: bool = IS_WINDOWS) -> Iterator[None]:
             advice = say("Choose another name, folder or drive.")
         raise FileAccessError(
             say("Cannot write the file"),
-            say("{path}: {reason}").format(path=str(path), reason=reason),
+            say("{where}: {why}").format(where=str(path), why=reason),
             advice,
         ) from error
 

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Creates certificates, CSRs, CRLs and CMS signatures with a cluster key.
+"""Reads the drafts of certificates, CSRs, CRLs and CMS signatures, and finishes them.
 
-An order is a TOML file that describes a certificate, CSR or CRL. ``prepare`` turns it into a
-draft, the data to be signed. The cluster signs the draft in a ceremony. The finishing step then
-joins the draft and the signature into the artefact, the file that other programs use.
+A draft is the data to be signed, which ``features.certificates`` prepares from an order. The
+cluster signs it in a ceremony. The finishing step then joins the draft and the signature into
+the artefact, the file that other programs use.
 """

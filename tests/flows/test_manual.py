@@ -229,7 +229,7 @@ def test_search_for_a_command_or_option_puts_its_text_first(manual):
         ("hard drive died", "Festplatte kaputt", "lost-or-stolen-laptop"),
         ("approver is on holiday", "Genehmiger ist im Urlaub", "someone-joins-or-leaves"),
         ("change my passphrase", "meine Passphrase aendern", "change-your-passphrase"),
-        ("openssl key", "mit OpenSSL weitermachen", "openssl#import-your-key"),
+        ("import openssl key", "mit OpenSSL weitermachen", "openssl#import-your-key"),
         ("switch to German", "auf Englisch umstellen", "language-text-size-and-dark-mode"),
         ("button greyed out", "Knopf ist grau", "a-button-is-greyed-out"),
         ("2 of 3 to 3 of 5", "von 2 von 3 auf 3 von 5", "change-the-number-of-approvals"),

@@ -272,6 +272,8 @@ class SetupJourney:
             approver.click("Approve with warning")
         else:
             approver.click(r"Approve\.\.\.")
+        if approver.controls(QAbstractButton, "I compared the words of the new key"):
+            approver.click("I compared the words of the new key")
         if approver.controls(QLineEdit, "Reason for approving"):
             approver.type("Reason for approving", "The set-up replaced the first token")
         approver.type("Passphrase for key", PASSPHRASE)

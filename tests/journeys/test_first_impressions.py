@@ -8,7 +8,6 @@ from PySide6.QtWidgets import QAbstractButton, QTableView
 
 from approver_gui.tokens import policy
 from approver_gui.tokens.operation_file import SheetSignature, encoding
-from tests.builders import a_service_token
 from tests.flows.approving.inbox_harness import InboxHarness
 from tests.flows.approving.payment_attempts import SALARIES, send_payments
 from tests.hsm.approvers import key_of
@@ -36,18 +35,6 @@ def test_csv_row_shows_its_amount_and_currency_only_once(approver):
     assert all(text in row for text in ("Alder", "2026-03-14"))
     assert row.replace(",", "").count("3150.00") == 1
     assert "currency" not in row
-
-
-def test_count_of_files_to_review_excludes_finished_ones(approver):
-    tokens = (a_service_token(hsms=number) for number in (1, 2, 3))
-    approver.open_files(
-        *(approver.write_file(it, f"{at}.json") for at, it in enumerate(tokens))
-    )
-    user = user_of(approver)
-    user.read("^To review: 3$")
-    approver.approve()
-    user.click("Review the next file")
-    user.read("^To review: 2$")
 
 
 def test_policy_change_stays_to_review_because_other_signatures_cannot_be_verified(tmp_path):

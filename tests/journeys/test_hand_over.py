@@ -197,7 +197,7 @@ def test_withdrawal_reaches_an_open_review_and_the_inboxes(payment):
     with payment.visit(APPROVERS[1]) as person:
         person.click("Review")
         payment.discard("Withdraw operation")
-        person.read("a file in the folder says that the coordinator withdrew this")
+        person.read("a file says that the coordinator withdrew this")
         person.click("Back to the list|Requests")
     assert "tell the approvers" not in payment.user.text.lower()
     for name in APPROVERS:

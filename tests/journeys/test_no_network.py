@@ -151,6 +151,8 @@ def test_application_opens_no_internet_socket_and_imports_no_network_module(tmp_
     assert len(modules) == len(journey.steps)
     assert journey.unwanted & set.union(*modules) == set()
     driver = {
+        "features",
+        "features.rehearsal",
         "features.rehearsal.ui",
         "features.rehearsal.ui.window_driver",
     }  # operates the window for this test

@@ -144,12 +144,11 @@ def test_everybody_uses_the_program(qtbot, tmp_path, team, new_computer):
         cus.select("User", "cus")
         cus.type("Password", PASSWORD, enter=True)
         before = cus.clicks
-        cus.click("No, this is the first time")
-        cus.click("Continue")
+        cus.click("First use")
         cus.click_and_choose("Add files", *(team.folder / f"{name}.pub" for name in APPROVERS))
         cus.click("I compared")
         cus.click("Add 2 keys")
-        assert cus.clicks - before <= 7
+        assert cus.clicks - before <= 6
         cus.select("Key", "release")
         cus.click_and_choose("Choose files", team.payload)
         cus.click("Request token")

@@ -9,6 +9,10 @@ import pytest
 
 from approver_gui.cli.coordinator import request_command
 from approver_gui.coins.secp256k1 import public_key_of
+from approver_gui.flows.cluster.newer_policy import newer_policies
+from approver_gui.flows.exchange.rejection_reader import ListedFile
+from approver_gui.keys.team import roster as rosters
+from approver_gui.keys.team.roster import Roster
 from approver_gui.tokens import codec
 from approver_gui.ui.coordinator.controller import EVIDENCE, TEAM
 from tests.coins.wallet import bitcoin_payment
@@ -298,6 +302,27 @@ def test_newer_policy_says_what_it_loosens_and_stops_a_fork(office):
     assert (
         office.south.change_policy("--sheet", "required", reason="It was withdrawn").code == 0
     )
+
+
+def test_newer_policy_also_stops_a_computer_that_has_none(office):
+    office.north.change_policy("--need", 3)
+    (path,) = office.shared.glob("*.roster.json")
+    own = Roster(rosters.parse(path.read_bytes()).members)
+    (objection,) = newer_policies([ListedFile(path, 1, 1)], own)
+    assert "this computer uses number 0" in str(objection.message)
+
+
+@pytest.mark.long
+def test_deputy_of_an_abandoned_change_is_not_shown_as_linked(office):
+    user = office.north.user
+    office.north.window.select_page(TEAM)
+    user.click("Change policy")
+    user.select("The key owner's deputy", "user2")
+    user.click_and_choose("Save file", office.shared / "change.json")
+    user.click("Change policy")
+    assert "Neither coordinator counts" not in user.text
+    user.select("The key owner's deputy", "user2")
+    user.read("Neither coordinator counts")
 
 
 @front_ends

@@ -2,14 +2,15 @@
 """``execute`` can wait for an hour, during which the program may be upgraded."""
 
 import re
+from datetime import UTC, datetime
 
 import pytest
 
-from approver_gui.tokens.operation_file import parse_operation
-from tests.cli.console import start
+from tests.cli.codes import DONE
+from tests.cli.console import Console, start
 from tests.cli.plan_changes import finished_site
 from tests.cli.setup_site import PASSWORD
-from tests.hsm.approvers import approved, approved_sheet
+from tests.keys.stand_ins import PASSPHRASE
 
 pytestmark = [pytest.mark.linux_only("the coordinator runs only on Linux"), pytest.mark.long]
 
@@ -19,12 +20,14 @@ PAYMENTS = b"name,iban,amount\nAlba Ltd,DE89370400440532013000,19.00\n"
 @pytest.mark.parametrize("data", [PAYMENTS, b"<a/>", b"{}"], ids=["csv", "xml", "json"])
 def test_execute_imports_none_of_our_modules_once_it_waits(tmp_path, data):
     site = finished_site(tmp_path)
+    console = Console(site.folder / "home")
+    console.clock.now = datetime.now(UTC)
     (file := tmp_path / "file").write_bytes(data)
     (drive := tmp_path / "drive").mkdir()
     with start(
         *("--home", site.folder / "home", "execute", "--connect", f"embedded:{site.state}"),
         *("--as", "user1", "--role", "crypto-user", "--password-fd", 0, "--key", "release-key"),
-        *("--sign", file, "--out", tmp_path / "signature", "--wait", 120),
+        *("--sign", file, "--out", tmp_path / "signature", "--wait", 60),
         *("--out-token", drive / "token.json", "--watch", drive),
         home=tmp_path,
         environ={"PYTHONPROFILEIMPORTTIME": "1"},
@@ -33,10 +36,19 @@ def test_execute_imports_none_of_our_modules_once_it_waits(tmp_path, data):
         process.stdin.write(f"{PASSWORD}\n")
         process.stdin.close()
         assert any(line.startswith("Waiting for 2") for line in process.stderr)
-        sheet = parse_operation((drive / "token.sheet.json").read_bytes())
-        (drive / "a.sheet.json").write_bytes(approved_sheet(sheet, "user2", "user3"))
-        token = (drive / "token.json").read_bytes()
-        (drive / "a.json").write_bytes(approved(token, "user2", "user3"))
+        for name in ("user2", "user3"):
+            line = (
+                "sign",
+                drive / "token.json",
+                "--key",
+                name,
+                "--as",
+                name,
+                "--role",
+                "crypto-user",
+            )
+            line += ("--out", drive / f"{name}.json", "--acknowledge", "Checked by phone")
+            assert console.run(*line, typed=[PASSPHRASE]).code == DONE
         later = process.stderr.read()
     assert process.returncode == 0, later
     assert re.findall(r"\| +((?:approver_gui|cryptography)\S*)", later) == []

@@ -116,6 +116,26 @@ def test_deeply_nested_emails_are_rejected():
             parse(data)
 
 
+@pytest.mark.parametrize(
+    "rest",
+    [
+        b"Content-Disposition: attachment; filename*=idna''%FF\n\nx",
+        b"Content-Type: message/rfc822\n\n" * 3000,
+        b"Content-Type: multipart/mixed; boundary=b\n\n" + b"--b\r\rx\r" * 5000,
+    ],
+    ids=["character set", "nested", "parts"],
+)
+def test_malformed_email_is_called_damaged(rest):
+    with pytest.raises(ParseError, match="damaged"):
+        out_of_mail(b"From: a@example.org\nTo: b@example.org\n" + rest)
+
+
+def test_odd_encoding_name_and_many_pem_blocks_are_read():
+    body = b"-----BEGIN X-----\n-----END X-----\n" * 60
+    head = b"From: a@example.org\nTo: b@example.org\nContent-Transfer-Encoding: \xe4\n\n"
+    assert out_of_mail(head + body) == body
+
+
 def test_json_depth_limit_applies_to_attachments():
     fields = json.loads(dump(TOKEN)) | {"more": json.loads("[" * 9 + "]" * 9)}
     with pytest.raises(TokenFileError, match="nested deeper"):

@@ -527,7 +527,7 @@ def _with_captions(prepare: Callable[[], bytes], captions: Mapping[str, Sentence
             raise
         detail = error.detail
         if words := dict(detail.values).get("words"):
-            detail = say("{place}: {words}.").format(place=captions[error.key], words=words)
+            detail = say("{where}: {what}.").format(where=captions[error.key], what=words)
         hint = say("Correct this field and try again: {field}").format(
             field=captions[error.key]
         )

@@ -93,7 +93,7 @@ def reading_log(path: Path) -> Iterator[None]:
     try:
         yield
     except FileAccessError as error:
-        detail = say("{file}: {detail}").format(file=path.name, detail=error.detail)
+        detail = say("{where}: {why}").format(where=path.name, why=error.detail)
         raise FileAccessError(error.title, detail, error.hint) from error
     except OSError as error:
         raise FileAccessError(

@@ -420,7 +420,7 @@ class ClusterActions(ClusterInfo):
         try:
             return self.target.with_cluster(cluster_id)
         except ValueError as error:
-            message = say("{typed}: {why}.").format(typed=cluster_id, why=error)
+            message = say("{where}: {what}.").format(where=cluster_id, what=error)
             raise error_type(say("Invalid cluster"), message, hint) from error
 
     def _require_no_pending_hsm(self, zone: str) -> None:

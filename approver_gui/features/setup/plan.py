@@ -67,9 +67,7 @@ _HINT = say("Correct the plan and start again. Nothing was changed.")
 def fault(source: str, key: str, message: Sentence, hint: Sentence = _HINT) -> RefusedError:
     """Return an error that describes a problem with a key, such as ``cluster.region``."""
     place = f"{source}: {key}" if key else source
-    return RefusedError(
-        _TITLE, say("{place}: {words}.").format(place=place, words=message), hint
-    )
+    return RefusedError(_TITLE, say("{where}: {what}.").format(where=place, what=message), hint)
 
 
 def read(untrusted: bytes, source: str) -> TomlTable:
@@ -556,7 +554,7 @@ def _cluster_config(
     wanted = replace(wanted, share_with=tuple(shares))
     config = ClusterConfig(tuple(filter(stays, users)), needed, declined, wanted)
     if problems := config.problems():
-        message = say("{source}: {problem}").format(source=source, problem=problems[0])
+        message = say("{where}: {why}").format(where=source, why=problems[0])
         raise RefusedError(say("Cannot set up this configuration"), message, _HINT)
     return config, purpose
 

@@ -406,14 +406,14 @@ def verdicts_text(results: Iterable[str]) -> Sentence:
     """Describe the results that the journal stores, such as ``C1 good``."""
     pairs = (result.partition(" ") for result in results)
     return listed(
-        say("{id}: {words}").format(id=check_id, words=VERDICT_LABELS.get(code, code))
+        say("{where}: {why}").format(where=check_id, why=VERDICT_LABELS.get(code, code))
         for check_id, _space, code in pairs
     )
 
 
 def findings_text(findings: Iterable[Finding]) -> Sentence:
     lines = [
-        say("{id}: {words}").format(id=finding.check_id, words=finding.words)
+        say("{where}: {why}").format(where=finding.check_id, why=finding.words)
         for finding in findings
     ]
     return joined(*lines) if lines else say("none")

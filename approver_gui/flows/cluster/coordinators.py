@@ -41,8 +41,11 @@ def are_linked(roster: Roster, usernames: Collection[str]) -> bool:
 
 
 def deputy_of(roster: Roster, owners: Collection[str]) -> str:
-    """Return the user name of the coordinator who owns no key, or ""."""
-    users = (user for user in roster.members if user.person == COORDINATORS)
+    """Return the user name of the coordinator who owns no key, or "".
+
+    A name that the policy does not have yet does not count.
+    """
+    users = (user for user in roster.members if roster.approved_person(user) == COORDINATORS)
     return next((user.username for user in users if user.username not in owners), "")
 
 

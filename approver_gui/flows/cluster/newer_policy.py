@@ -24,7 +24,7 @@ def newer_policies(files: Iterable[ListedFile], own: Roster) -> Iterator[Objecti
     """Yield an objection for each roster with an approved policy that follows our own."""
     for file in files:
         other = _read(file) if file.path.name.lower().endswith(ROSTER_ENDING) else None
-        if other and own.steps and other.policy_number > own.policy_number:
+        if other and other.policy_number > own.policy_number:
             try:
                 require_lawful(own, other)
             except RefusedError:

@@ -95,7 +95,6 @@ TOPICS: dict[str, str] = {
     "KeyPanel": "coordinator-reference#managing-keys",
     "TeamPage": "coordinator-reference#managing-approvers",
     "ReceiptDialog": "sheets#verify-a-receipt",
-    "FirstLoginDialog": "coordinator-reference#a-computer-without-a-roster",
     "PublicKeysDialog": "openssl#coordinate-in-the-window",
     "RosterRepairDialog": "sheets#keep-rosters-current",
     "NoRosterDialog": "coordinator-reference#a-computer-without-a-roster",

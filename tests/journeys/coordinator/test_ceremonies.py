@@ -296,3 +296,12 @@ def test_login_signature_over_a_sheet_or_token_digest_does_not_count_as_an_appro
     (real,) = parse_operation(approved_sheet(own, "user2")).signatures
     strict.add(("sheet.json", dump(own.signed(replace(real, signature=of_sheet)))))
     assert_not_executable(strict, "M24", "M26")
+
+
+@pytest.mark.parametrize("is_remembered", [True, False])
+def test_direct_token_is_copied_only_to_the_remembered_folder(ceremony_ui, is_remembered):
+    drive = ceremony_ui.stage.drive
+    ceremony_ui.page.watch.choose(drive if is_remembered else None)
+    ceremony_ui.ask_to_sign()
+    ceremony_ui.settle()
+    assert len([*drive.glob("*/*-token-1.json")]) == is_remembered

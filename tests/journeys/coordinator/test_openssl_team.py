@@ -38,8 +38,7 @@ def test_first_login_and_ceremony_with_openssl_signatures(qtbot, tmp_path):
         stage.open_window(Embedded(team.cluster))
         stage.do(lambda flow: flow.session.log_in("cus", Role.CRYPTO_USER, Secret(PASSWORD)))
         user = WindowUser(stage, Effort(), by_keyboard=False)
-        user.click("No, this is the first time")
-        user.click("Continue")
+        user.click("First use")
         user.click_and_choose("Add files", *(team.folder / f"{it}.pub" for it in APPROVERS))
         user.read("ben.pub")
         for name in APPROVERS:

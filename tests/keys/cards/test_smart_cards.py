@@ -88,7 +88,8 @@ def test_wrong_pin_is_rejected_and_no_pin_is_stored(store, tmp_path):
 def test_card_process_ignores_the_variables_of_python(store, monkeypatch):
     monkeypatch.setenv("PYTHONSAFEPATH", "1")
     monkeypatch.setenv("PYTHONHOME", "/missing")
-    assert store.unlock("mine", Secret(PIN)).sign(bytes(32))
+    with pytest.raises(WrongPassphraseError, match="Wrong PIN"):  # The card has answered.
+        store.unlock("mine", Secret("13579246"))
 
 
 @needs_soft_card

@@ -236,7 +236,8 @@ def test_section_is_saved_as_pdf_without_replacing_a_file(approver, tmp_path):
 
 @LANGUAGES
 def test_every_topic_names_a_widget_class_and_a_section(language):
-    source = "".join(path.read_text() for path in Path(ui.__file__).parent.rglob("*.py"))
+    paths = Path(ui.__file__).parents[1].glob("**/ui/**/*.py")
+    source = "".join(path.read_text() for path in paths)
     classes = (name.partition(":")[0] for name in TOPICS)
     assert [name for name in classes if f"\nclass {name}(" not in source] == []
     topics = {*TOPICS.values(), *re.findall(r'open_help(?:\(|, )"([a-z].+?)"', source)}

@@ -32,7 +32,11 @@ from approver_gui.ui.journal.texts import LABELS, entry_text, event_text, facts_
 if TYPE_CHECKING:
     from approver_gui.journal import Fact
 
-FLOWS = Path(approver_gui.__file__).parent / "flows"
+FLOWS = [
+    path
+    for name in ("flows", "features")
+    for path in ((Path(approver_gui.__file__).parent / "flows").parent / name).rglob("*.py")
+]
 
 
 def test_every_journal_event_has_a_description():
@@ -42,7 +46,7 @@ def test_every_journal_event_has_a_description():
 
 
 def test_every_journal_event_is_written_by_a_flow():
-    writing = (path for path in FLOWS.rglob("*.py") if path.name != "journal_terms.py")
+    writing = (path for path in FLOWS if path.name != "journal_terms.py")
     source = "\n".join(path.read_text("utf-8") for path in writing)
     named = set(re.findall(r"\b(?:JournalEvent|Task)\.([A-Z_]+)\b", source))
     of_its_own = {JournalEvent.JOURNAL_BEGUN, JournalEvent.TORN_LINE_FOUND}
@@ -165,7 +169,7 @@ def names_of_facts(tree: ast.Module) -> Iterator[str]:
 
 @pytest.mark.long
 def test_every_fact_that_a_flow_writes_to_the_journal_has_a_label():
-    trees = (ast.parse(path.read_text("utf-8")) for path in FLOWS.rglob("*.py"))
+    trees = (ast.parse(path.read_text("utf-8")) for path in FLOWS)
     names = {name for tree in trees for name in names_of_facts(tree)}
     assert len(names) > 60
     assert names - LABELS.keys() == set()

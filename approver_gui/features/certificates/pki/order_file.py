@@ -221,9 +221,7 @@ class OrderTable:
             detail = about(f"{self._prefix}{key}: {name}", error.what)
             raise OrderError(self._prefix + key, detail, error.next_step(_HINT)) from error
         except FileAccessError as error:
-            detail = say("{file}: {detail}").format(
-                file=self._prefix + key, detail=error.detail
-            )
+            detail = say("{where}: {why}").format(where=self._prefix + key, why=error.detail)
             raise FileAccessError(error.title, detail, error.hint) from error
 
     def flag(self, key: str) -> bool:

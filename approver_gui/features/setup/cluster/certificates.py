@@ -351,7 +351,7 @@ def _bounded(path: Path) -> bytes:
 def _unreadable(path: Path, error: OSError) -> FileAccessError:
     return FileAccessError(
         say("The certificate files could not be read"),
-        say("{path}: {reason}.").format(path=str(path), reason=error.strerror or "?"),
+        say("{where}: {what}.").format(where=str(path), what=error.strerror or "?"),
         say("Check the folder and the drive, and try again."),
     )
 

@@ -462,7 +462,7 @@ def warning_of(certificate: Certificate, now: datetime) -> Sentence | None:
 def warning_of_chain(chain: Sequence[Certificate], now: datetime) -> Sentence | None:
     for label, cert in named(chain):
         if warning := warning_of(cert, now):
-            labelled = say("{paper}: {warning}").format(paper=label, warning=warning)
+            labelled = say("{where}: {why}").format(where=label, why=warning)
             return warning if cert is chain[0] else labelled
     return None
 

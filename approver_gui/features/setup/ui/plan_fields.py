@@ -172,7 +172,7 @@ class NameChips(QWidget):
         chip.setLayout(line)
         if not is_fixed:
             remove = button("\u00d7", lambda: self._remove(name), role="remove")
-            remove.setAccessibleName(tr("Remove {name}").format(name=name))
+            remove.setAccessibleName(tr("Remove {user}").format(user=name))
             remove.setToolTip(remove.accessibleName())
             line.addWidget(remove)
             self.remove_buttons[name] = remove

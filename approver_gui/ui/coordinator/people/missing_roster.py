@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QWidget
 from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony.coordinator import CoordinatorFlow
 from approver_gui.flows.ceremony.model import CoordinatorState, LoggedIn
-from approver_gui.flows.ceremony.session import may_be_first_use, record_first_use
+from approver_gui.flows.ceremony.session import may_be_first_use
 from approver_gui.flows.people.roster import RosterReview
 from approver_gui.ui.controls.dialogs import TaskDialog, ask_file, if_open
 from approver_gui.ui.controls.layouts import FlowLayout
@@ -22,7 +22,7 @@ from approver_gui.ui.coordinator.people.team_page import TeamPage
 class NoRosterDialog(TaskDialog):
     """A dialog that stays open until there is a roster, it is waived, or the user logs out.
 
-    With ``add_keys``, the user can also say that the team has never had a roster.
+    With ``add_keys``, a team that has never had a roster can create one.
     """
 
     def __init__(
@@ -39,8 +39,7 @@ class NoRosterDialog(TaskDialog):
         self._context = context
         self._page = page
         self.is_asking = needs_roster(context.state)
-        self.first_use = button(tr("First use: add public keys..."), self._record_first_use)
-        self._add_keys = add_keys
+        self.first_use = button(tr("First use: add public keys..."), add_keys)
         if add_keys:
             self.note(tr("Is this your team's first use of Approver GUI with this cluster?"))
             self.put_above(FlowLayout(self.first_use))
@@ -74,13 +73,6 @@ class NoRosterDialog(TaskDialog):
 
     def submit(self) -> None:
         self._context.do(lambda flow: flow.session.waive_roster(), failed=self.fail)
-
-    def _record_first_use(self) -> None:
-        def done(_state: LoggedIn) -> None:
-            if self._add_keys:
-                self._add_keys()
-
-        self._context.do(lambda flow: record_first_use(flow.session), done, self.fail)
 
     def reject(self) -> None:
         """Close the dialog and log out. If that fails, the window asks again."""

@@ -304,10 +304,10 @@ def test_invalid_new_cluster_is_refused_without_sending_request(aws, plane):
 
 def test_control_plane_interface_and_flows_do_not_import_boto3():
     source = (
-        "import json, pkgutil, importlib, sys, approver_gui.flows as flows\n"
-        "import approver_gui.cluster.port, approver_gui.features.setup.cluster.aws_answers\n"
-        "found = pkgutil.walk_packages(flows.__path__, 'approver_gui.flows.')\n"
-        "names = [one.name for one in found]\n"
+        "import json, pkgutil, importlib, sys, approver_gui as ours\n"
+        "found = pkgutil.walk_packages(ours.__path__, 'approver_gui.')\n"
+        "names = [it.name for it in found if it.name.split('.')[1] in ('flows', 'features')]\n"
+        "names = [it for it in names if not {'ui', 'control_plane'} & {*it.split('.')}]\n"
         "assert 'approver_gui.features.setup.cluster_actions' in names\n"
         "for name in names: importlib.import_module(name)\n"
         "print(json.dumps(sorted(sys.modules)))"

@@ -57,12 +57,6 @@ def keys_of(stage):
     return {user.username: user.key for user in stage.context.roster_file.load().members}
 
 
-def answers(stage):
-    return [
-        it.facts["used_before"] for it in stage.journal.find(JournalEvent.FIRST_LOGIN_ANSWERED)
-    ]
-
-
 @pytest.mark.parametrize("names", [USERS[4:], USERS])
 def test_first_login_takes_six_clicks_for_any_number_of_keys(stage, names):
     files = [stage.write_file(public_pem(name), f"{name}.pub") for name in names]
@@ -76,16 +70,21 @@ def test_first_login_takes_six_clicks_for_any_number_of_keys(stage, names):
     assert len(effort.clicks) + 1 <= 6  # A file choice counts as two clicks.
     assert user.front is stage.window
     assert keys_of(stage) == {name: key_of(name).public for name in names}
-    assert answers(stage) == [False]
     assert not login_asks_for_roster(stage)
 
 
-def test_question_is_repeated_after_logging_out_but_not_after_the_first_use(stage):
-    assert login_asks_for_roster(stage)
+def test_question_stays_until_keys_have_been_added(stage):
+    stage.press(choose_first_use(stage).cancel)
     stage.press(stage.dialog(NoRosterDialog).cancel)
     assert isinstance(stage.context.state, SignedOut)
-    stage.press(choose_first_use(stage).cancel)
-    assert answers(stage) == [False]
+    assert login_asks_for_roster(stage)
+
+
+def test_first_use_that_an_earlier_version_recorded_still_counts(stage):
+    assert login_asks_for_roster(stage)
+    cluster = stage.context.state.known_cluster
+    facts = {"cluster": cluster.cluster_id or cluster.id, "used_before": False}
+    stage.journal.record(JournalEvent.FIRST_LOGIN_ANSWERED, **facts)
     assert not login_asks_for_roster(stage)
 
 
@@ -169,7 +168,8 @@ def test_keys_are_refused_if_the_roster_changed_during_the_review(logged_in_ui):
 
 
 def test_people_tab_reopens_the_key_dialog_and_imports_a_dropped_roster(stage):
-    stage.press(choose_first_use(stage).cancel)
+    assert login_asks_for_roster(stage)
+    stage.press(stage.dialog(NoRosterDialog).primary)
     user = WindowUser(stage, Effort(), by_keyboard=False)
     stage.select_page(TEAM)
     stage.settle()

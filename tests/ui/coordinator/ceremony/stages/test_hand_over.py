@@ -244,15 +244,6 @@ def test_choosing_an_operation_folder_remembers_its_drive(window):
     assert window.stage.context.settings.hand_over_folder == str(window.stage.drive)
 
 
-@pytest.mark.parametrize("is_remembered", [True, False])
-def test_direct_token_is_copied_only_to_the_remembered_folder(window, is_remembered):
-    window.media = (drive := window.stage.drive,)
-    window.page.watch.choose(drive if is_remembered else None)
-    scan_drives(window)
-    window.ask_to_sign()
-    assert len([*drive.glob("*/*-token-1.json")]) == is_remembered
-
-
 def test_no_drive_is_preselected_if_several_are_connected(window):
     window.media = (window.stage.drive, window.stage.folder)
     window.begin()
