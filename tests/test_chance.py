@@ -93,6 +93,7 @@ def test_random_data_is_fixed_unless_a_seed_is_given(tmp_path):
     assert run(tmp_path, "--hypothesis-seed=7", "-k", "drawn")[0] == seeded[:-1]
 
 
+@pytest.mark.long
 def test_tests_not_started_before_deadline_are_skipped(tmp_path):
     output = run(tmp_path, "--until=1")[1]
     assert re.search(r"= 3 skipped in ", output)

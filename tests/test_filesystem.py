@@ -138,6 +138,7 @@ def write_over(folder, acknowledge):
     acknowledge("written")
 
 
+@pytest.mark.long
 @pytest.mark.linux_only("needs fork")
 @pytest.mark.parametrize("victim", [write_new, write_over])
 def test_file_has_old_or_new_content_if_writer_is_killed_at_any_step(tmp_path, victim):

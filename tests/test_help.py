@@ -54,6 +54,7 @@ def explained(page: str) -> set[tuple[str, str]]:
     }
 
 
+@pytest.mark.long
 def test_guide_documents_exactly_the_verdicts_of_each_check():
     explicit = find_in_source(r'Finding\(\s*"([TSXVK]\d+)",\s*Verdict\.([A-Z]+)')
     short = {

@@ -64,6 +64,7 @@ def test_sign_example_logs_its_decision_and_signs_the_sheet(python, tmp_path):
     assert public.verify_sheet(operation_file.encoding(sheet.body), entry.signature)
 
 
+@pytest.mark.long
 def test_verify_example_accepts_only_the_key_that_signed(python, tmp_path):
     python("-c", SIGN)
     assert python("-c", VERIFY) == "user1 True\n"

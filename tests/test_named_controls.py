@@ -246,6 +246,7 @@ def guides(language: str) -> Iterator[tuple[str, str]]:
             yield path.name, text.replace("**", "").replace("\n> ", "\n")
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("texts", [messages, guides])
 def test_every_named_control_exists(texts, language, controls):
     missing = [
@@ -256,6 +257,7 @@ def test_every_named_control_exists(texts, language, controls):
     assert not missing, "\n".join(missing)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("language", ["en"])
 def test_german_message_names_the_same_controls(language, controls):
     translations: dict[str, set[str]] = {}

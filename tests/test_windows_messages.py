@@ -22,6 +22,7 @@ def restore_english(qapp: QApplication) -> Iterator[None]:
     install_translations(qapp, "en")
 
 
+@pytest.mark.long
 def test_every_replaced_message_still_exists_in_source():
     messages = {*constants_in(path for path in OURS if path.name != "windows_messages.py")}
     assert [usual for usual in ON_WINDOWS if usual not in messages] == []

@@ -227,6 +227,7 @@ def finish(data, network, signatures=None):
     return finish_transaction(data, KEY.point, network, signatures)
 
 
+@pytest.mark.long
 def test_high_s_and_low_s_signatures_normalise_to_the_same_s_and_recovery_id(dice):
     for _ in range(20):
         digest = dice.randbytes(32)
@@ -236,6 +237,7 @@ def test_high_s_and_low_s_signatures_normalise_to_the_same_s_and_recovery_id(dic
             assert (result.r, result.s, result.recovery_id) == (r, s, recovery_id)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("short", [0, 1], ids=["r", "s"])
 def test_signature_with_a_short_r_or_s_is_accepted_and_encoded_correctly_in_each_format(short):
     for data in (ethereum_payment(), safe_transaction()):
@@ -252,6 +254,7 @@ def test_signature_with_a_short_r_or_s_is_accepted_and_encoded_correctly_in_each
             assert decode_rlp(raw[1:])[-2:] == unpadded
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("kind", "chain"), [(0, 1), (0, 11155111), (1, 1), (2, 1), (4, 1)])
 def test_signed_transaction_keeps_its_fields_and_has_the_correct_v_value_for_its_type(
     kind, chain

@@ -83,6 +83,7 @@ def test_large_file_is_read_in_pieces_that_show_progress(tmp_path, monkeypatch):
     assert max(sizes) <= 64 * 1024
 
 
+@pytest.mark.long
 def test_job_that_makes_progress_may_exceed_timeout(tmp_path):
     slow_read = partial(Event().wait, 0.02)
     assert len(in_folder(tmp_path, lambda: [slow_read() for _ in range(50)], 0.5)) == 50

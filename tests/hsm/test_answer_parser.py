@@ -235,6 +235,7 @@ LIKELY = st.recursive(
 )
 
 
+@pytest.mark.long
 @given(LIKELY)
 @settings(max_examples=40)
 def test_arbitrary_json_is_parsed_or_raises_safe_error(data):
@@ -258,6 +259,7 @@ def test_response_start_is_detected_once_first_field_name_is_complete():
     assert {starts_response(text) for text in others} == {False}
 
 
+@pytest.mark.long
 @given(
     st.dictionaries(st.text(), st.text() | st.lists(st.text() | st.integers())),
     st.text(),

@@ -44,6 +44,7 @@ STEPS = (
 """A complete session: activation, users, a key, a signature and an error."""
 
 
+@pytest.mark.long
 def test_password_never_appears_in_processes_transcripts_or_files(request, tmp_path):
     prefix = () if why_no_ssh() else request.getfixturevalue("terminal_server").prefix()
     state, transcript = tmp_path / "state", Transcript()
@@ -144,6 +145,7 @@ def scanning():
     assert errors == []
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("kind", [r.LogIn, r.LogInWithMfa])
 def test_unlisted_name_is_masked_unless_its_login_succeeds(tmp_path, kind):
     transcript = Transcript()

@@ -327,6 +327,7 @@ class ReplayingTool(ScriptedTerminal):
             self._shown += self._parts.pop(0)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("size", [7, 100_000])
 @pytest.mark.parametrize(
     ("echo", "look"),

@@ -344,6 +344,7 @@ def test_kill_at_any_step_loses_no_acknowledged_entry(tmp_path, tail):
     assert killed >= 9
 
 
+@pytest.mark.long
 @pytest.mark.linux_only("what is killed is forked")
 def test_broken_journal_is_kept_if_the_process_is_killed_while_archiving_it(tmp_path):
     broken = b"broken\n"

@@ -64,6 +64,7 @@ def ask_in_window(stage: SetupStage, site: ChangingSite, serials: str) -> IdQues
     return stage.page.findChild(IdQuestionPanel)
 
 
+@pytest.mark.long
 @both_causes
 def test_command_finishes_with_the_policy_after_its_first_advice(site, serials):
     roster = site.recorded().roster_file.load()
@@ -84,6 +85,7 @@ def test_command_finishes_with_the_policy_after_its_first_advice(site, serials):
     assert (entry.text("old"), entry.text("new")) == (OLD_ID, NEW_ID)
 
 
+@pytest.mark.long
 @both_causes
 def test_window_finishes_with_the_policy_if_it_is_the_same_cluster(stage, site, serials):
     roster = site.recorded().roster_file.load()
@@ -95,6 +97,7 @@ def test_window_finishes_with_the_policy_if_it_is_the_same_cluster(stage, site, 
     assert stage.facts.roster == site.recorded(NEW_ID).roster_file.load() == roster
 
 
+@pytest.mark.long
 def test_window_ends_its_session_with_the_former_id(stage, site):
     panel = ask_in_window(stage, site, "AB")
     stage.context.connection = stage.page.controller.plan.target.connection
@@ -109,6 +112,7 @@ def test_window_ends_its_session_with_the_former_id(stage, site):
     assert isinstance(stage.stop, FinishedStop)
 
 
+@pytest.mark.long
 def test_window_accepts_a_separate_cluster_only_once_the_host_reaches_it(stage, site):
     panel = ask_in_window(stage, site, "AB")
     stage.click(panel.separate)
@@ -155,6 +159,7 @@ def test_reviews_and_rejections_without_a_payload_end_as_announced(site):
     assert not earlier.overlaps(later)
 
 
+@pytest.mark.long
 def test_key_doubts_and_leavers_accounts_outlast_two_changes(site):
     recorded = site.recorded()
     journal = recorded.journal

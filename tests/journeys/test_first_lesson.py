@@ -10,6 +10,7 @@ import pytest
 from tests.keys.stand_ins import openssl
 
 
+@pytest.mark.long
 @pytest.mark.linux_only("the coordinator requires Linux")
 def test_main_buttons_lead_to_a_signature_that_openssl_verifies(tmp_path):
     child = subprocess.run(

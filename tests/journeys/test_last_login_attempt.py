@@ -13,6 +13,7 @@ WARNING = "the next attempt may be the last"
 WRONG = "an-outdated-password"
 
 
+@pytest.mark.long
 def test_fourth_refusal_warns_and_ends_the_prompts_but_prevents_no_login(tmp_path):
     site = RestoredSite(tmp_path)
     site.apply()

@@ -97,6 +97,7 @@ def office(qtbot, tmp_path):
         yield office
 
 
+@pytest.mark.long
 def test_readme_says_once_what_bare_approvals_do_not_prove(office):
     office.north.send({"second.txt": b"second"}, in_window=False)
     rows, readme = office.north.export()

@@ -123,6 +123,7 @@ def test_known_payee_warns_only_if_the_account_has_changed(warnings_for, known):
     assert (check, f"The account of {payee} has changed" in message) == ("S10", True)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("known", [IN_BASELINE, IN_HISTORY], ids=["baseline", "history"])
 def test_new_payee_list_replaces_a_stored_account(console, warnings_for, tmp_path, known):
     payee, account, *_ = known
@@ -147,6 +148,7 @@ def test_profile_stops_another_requester(warnings_for):
     assert [check for check, _ in warnings] == ["T16"]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("name", "check", "message"),
     [
@@ -179,6 +181,7 @@ def test_settings_and_journal_load_completely(console):
     assert [item["operation"].split()[1] for item in pending] == ["february.xml,", "march.xml,"]
 
 
+@pytest.mark.long
 def test_inbox_lists_each_operation_in_its_state(computer, drive):
     computer.drives = [drive]
     user = WindowUser(computer.open_window(), Effort(), by_keyboard=False)
@@ -207,6 +210,7 @@ def test_inbox_lists_each_operation_in_its_state(computer, drive):
     assert "not listed" not in user.text
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("days", "stored"), [(0, (True, True)), (7, (False, True)), (31, (False, False))]
 )

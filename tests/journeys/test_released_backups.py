@@ -105,6 +105,7 @@ def test_profile_has_all_its_values(alex):
     assert [(it["file"], it["payees"]) for it in profile["baseline"]] == [("baseline.xml", 3)]
 
 
+@pytest.mark.long
 def test_inbox_saves_the_stored_reply_and_the_coordinator_counts_it(
     qtbot, team, drive, coordinator
 ):

@@ -157,6 +157,7 @@ def test_joined_policy_is_accepted_on_the_other_side_of_the_fork(team, coordinat
     assert roster_file.load().policy.excludes_requester
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("kind", "code"), [("ec-secp256r1", DONE), ("rsa-2048", REFUSED)])
 def test_plan_is_compared_with_the_type_of_the_noted_key(team, coordinator, kind, code):
     plan = team / "plan.toml"

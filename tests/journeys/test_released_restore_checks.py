@@ -54,6 +54,7 @@ def test_known_keys_keep_their_marks(site):
     assert {listing.has_former_hsms for listing in known.listings} == {True}
 
 
+@pytest.mark.long
 def test_open_warnings_stay_and_answered_ones_do_not_return(site):
     ended = site.run_as_admin("--dry-run")
     assert "key of user3 was replaced" in ended.err
@@ -61,6 +62,7 @@ def test_open_warnings_stay_and_answered_ones_do_not_return(site):
     assert "Not checked since the restore: k." in site.execute("--delete-user", "user3").err
 
 
+@pytest.mark.long
 def test_paused_change_still_expects_the_present_key(site):
     (lost,) = pending_change(site.recorded().journal).lost
     assert (lost.user.username, lost.is_restored) == ("user3", True)

@@ -99,6 +99,7 @@ def test_coordinator_knows_that_only_the_qr_code_lacks_a_notice(team):
 # --- The approver's history ---
 
 
+@pytest.mark.long
 def test_amount_in_another_notation_is_not_a_change(team):
     request = send(team, edited_copy(team, "corrected", ".00,", ".0,"))
     correction = inspect(team, request)["correction"]
@@ -110,6 +111,7 @@ def test_different_payments_are_not_a_correction(team, name, is_correction):
     assert bool(inspect(team, request_for(team, name))["correction"]) == is_correction
 
 
+@pytest.mark.long
 def test_interrupted_acceptance_is_completed_before_the_next_signature(team):
     request = send(team, edited_copy(team, "grants", "3970.00", "3790.00"))
     signer = ("--key", "user2", "--as", "user2", "--role", "crypto-user")
@@ -169,6 +171,7 @@ def test_export_verifies_and_is_written_again_with_the_same_rows(team):
         ]
 
 
+@pytest.mark.long
 def test_backup_of_the_ca_is_known_and_can_be_restored(team):
     listed = run(team / "home", "cluster", "authority", "list", "--json").json
     assert listed["authorities"][0]["backed_up_at"] == "2027-01-09T02:29:19Z"

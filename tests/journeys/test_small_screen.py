@@ -78,6 +78,7 @@ def test_review_panels_are_side_by_side_if_wide_and_stacked_if_narrow(approver: 
     assert tops == sorted(set(tops))
 
 
+@pytest.mark.long
 def test_long_path_does_not_widen_window(approver: Stage):
     deep = approver.drive / ("d" * 200) / ("e" * 200)
     deep.mkdir(parents=True)

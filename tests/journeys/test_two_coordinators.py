@@ -76,6 +76,7 @@ def reversed_bytes(text):
 # --- Files that the colleague has signed ---
 
 
+@pytest.mark.long
 @front_ends
 @pytest.mark.parametrize(
     "again", [PAY, {"pay.xml": as_pain(invoices(1000), "2026-12-24")}], ids=["same", "export"]
@@ -93,6 +94,7 @@ def test_signed_file_is_stopped_after_the_folder_was_read_and_emptied(office, in
     assert office.north.send(again, in_window=in_window, reason=REASON).signatures == 1
 
 
+@pytest.mark.long
 @front_ends
 @pytest.mark.parametrize("state", ["live", "expired", "without receipt"])
 def test_colleagues_token_needs_one_answer(office, in_window, state):
@@ -132,6 +134,7 @@ def test_crl_with_the_colleagues_number_is_stopped(office, in_window):
     assert "but the earlier CRL crl.der has 2" in refused.shown
 
 
+@pytest.mark.long
 @front_ends
 def test_batch_leaves_its_receipts_for_the_colleague(office, in_window):
     batch = {"a.csv": PAY["pay.csv"], "b.csv": OTHER["pay.csv"]}
@@ -142,6 +145,7 @@ def test_batch_leaves_its_receipts_for_the_colleague(office, in_window):
     assert "c.csv is identical to the earlier file b.csv" in sent.shown
 
 
+@pytest.mark.long
 def test_transaction_has_a_row_for_each_signature(office):
     transaction = bitcoin_payment(public_key_of(office.installed.coin_key), 2)
     assert office.south.send({"payout.psbt": transaction}, in_window=False).signatures == 2
@@ -174,6 +178,7 @@ def test_request_status_knows_the_colleagues_signature(office):
 # --- Honest routine ---
 
 
+@pytest.mark.long
 @front_ends
 def test_weekly_wages_in_turns_are_quiet(office, in_window):
     for week, desk in enumerate((office.north, office.south, office.north, office.south)):
@@ -183,6 +188,7 @@ def test_weekly_wages_in_turns_are_quiet(office, in_window):
         assert is_quiet(desk.send(wages, in_window=in_window))
 
 
+@pytest.mark.long
 @front_ends
 def test_daily_routine_can_be_taken_over_but_excuses_no_own_repetition(office, in_window):
     def next_sweep():
@@ -198,6 +204,7 @@ def test_daily_routine_can_be_taken_over_but_excuses_no_own_repetition(office, i
     )
 
 
+@pytest.mark.long
 @front_ends
 def test_release_signed_twice_and_own_renewed_token_are_quiet(office, in_window):
     for desk in office.desks:
@@ -232,6 +239,7 @@ def test_receipt_that_appears_twice_has_one_row(office, in_window):
     assert "Another computer executed the operation" in report.out
 
 
+@pytest.mark.long
 @front_ends
 @pytest.mark.parametrize("damage", ["cut", "signature", "one approval", "roster"])
 def test_false_file_adds_no_row_and_stops_no_other_file(office, in_window, damage):
@@ -277,6 +285,7 @@ def test_own_receipts_are_not_stored_again_after_the_journal_was_archived(office
 # --- Policies ---
 
 
+@pytest.mark.long
 @front_ends
 @pytest.mark.parametrize("was_adopted", [True, False])
 def test_newer_policy_stops_until_it_is_imported_or_removed(office, in_window, was_adopted):
@@ -292,6 +301,7 @@ def test_newer_policy_stops_until_it_is_imported_or_removed(office, in_window, w
     assert is_quiet(office.south.send(PAY, in_window=in_window, approvers=approvers))
 
 
+@pytest.mark.long
 def test_newer_policy_says_what_it_loosens_and_stops_a_fork(office):
     office.north.change_policy("--need", 3)
     office.south.computer.import_roster(office.shared / "policy-2.roster.json")
@@ -325,6 +335,7 @@ def test_deputy_of_an_abandoned_change_is_not_shown_as_linked(office):
     user.read("Neither coordinator counts")
 
 
+@pytest.mark.long
 @front_ends
 def test_signature_under_a_replaced_policy_is_marked_everywhere(office, in_window):
     office.south.send(OTHER, in_window=False)
@@ -378,6 +389,7 @@ def test_transaction_asks_about_a_newer_policy_in_the_window(office):
     assert office.south.send(files, in_window=True, reason="It was withdrawn").signatures == 2
 
 
+@pytest.mark.long
 @front_ends
 def test_neither_coordinator_counts_for_the_other(office, in_window):
     user, change = office.north.user, office.shared / "change.json"

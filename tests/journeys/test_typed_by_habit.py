@@ -61,6 +61,7 @@ def test_approve_and_reject_dialogs_never_store_mistyped_passphrase(
     assert holding(approver_ui.folder) == []
 
 
+@pytest.mark.long
 def test_key_dialogs_never_store_mistyped_passphrase(approver_ui: Stage):
     drive, key_info = approver_ui.drive, approver_ui.store.key_info("user1")
     (drive / "old.pem").write_bytes(pem_of(another_key()))

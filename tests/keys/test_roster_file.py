@@ -174,6 +174,7 @@ def test_duplicate_user_or_key_is_rejected():
     assert "a key is listed twice" in refused(changed("shares", to=[share, padded]))
 
 
+@pytest.mark.long
 def test_roster_size_limit_allows_the_largest_cluster_but_nothing_larger():
     user = RosterUser("u", "crypto-user", "x" * 64, a_key().public, AT)
     one_more, *others = (replace(user, username=f"u{at}") for at in range(MAX_USERS + 1))

@@ -56,6 +56,7 @@ def test_signature_verifies_only_with_the_key_that_created_it(kind, name):
         assert not signed.is_signed_by(signer_of(spki=other.spki("another CA")))
 
 
+@pytest.mark.long
 @each_kind
 @pytest.mark.parametrize("name", SCHEMES)
 def test_signature_verifies_only_under_its_true_algorithm(kind, name):
@@ -82,6 +83,7 @@ def test_inner_and_outer_algorithm_must_be_identical(kind, name):
         assert not verifies(kind, signed_der(kind, scheme, outer=other), signer)
 
 
+@pytest.mark.long
 @each_kind
 @pytest.mark.parametrize("name", ONE_OF_EACH)
 def test_changed_byte_never_verifies(kind, name):

@@ -96,6 +96,7 @@ def test_invalid_field_is_rejected_with_its_location(name, value, where, message
     assert message in str(refused.value.what)
 
 
+@pytest.mark.long
 def test_load_rejects_other_formats_and_deeply_nested_values():
     others = [json.dumps(PLAIN), json.dumps({**PLAIN, "format": "house/2"})]
     fields = json.dumps({**PLAIN, "data": 7, "format": "house/1"})

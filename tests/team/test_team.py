@@ -206,6 +206,7 @@ def test_withdrawal_reaches_both_drives_and_ends_no_rejection(tmp_path, subject,
     assert team.counts[Invariant.COLLEAGUE_IS_HEARD.name]
 
 
+@pytest.mark.long
 def test_unsaved_rejection_is_saved_when_its_drive_returns(tmp_path):
     with closing(Team(tmp_path, rejection_blocks=False, shares_mount=True)) as team:
         job, (red, blue) = team.new_job("north", RENT, has_request=True), team.drives

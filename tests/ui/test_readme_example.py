@@ -5,9 +5,12 @@ import inspect
 import re
 from pathlib import Path
 
+import pytest
+
 README = Path(__file__).parents[1] / "README.md"
 
 
+@pytest.mark.long
 def test_example_passes_unchanged(request):
     (source,) = re.findall(r"```python\n(.*?)```", README.read_text("utf-8"), re.S)
     namespace = {}

@@ -43,6 +43,7 @@ def test_side_list_shows_the_whole_status_and_the_id(show):
         assert view.visualItemRect(view.item(0)).width() <= width
 
 
+@pytest.mark.long
 def test_batch_shows_the_whole_stop_of_a_late_file(german, approver):
     approver.window.resize(1024, 570)
     names = [f"salaries-of-the-subsidiaries-in-march-{number:02}" for number in range(26)]

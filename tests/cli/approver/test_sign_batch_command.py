@@ -241,6 +241,7 @@ def words_of(*paths):
     )
 
 
+@pytest.mark.long
 def test_each_file_that_matches_the_list_is_one_line(keyed_console, archives, checksums, out):
     result = sign(keyed_console, archives, out, "--checksum", checksums)
 
@@ -253,6 +254,7 @@ def test_each_file_that_matches_the_list_is_one_line(keyed_console, archives, ch
     assert f"Comparison words for 3 files: {words_of(*archives)}" in result.out
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("line", "reason"),
     [("", "docs.zip is not listed"), (f"{WRONG_CHECKSUM}  docs.zip\n", "Does not match")],
@@ -274,6 +276,7 @@ def test_file_that_the_list_lacks_or_contradicts_is_left_out(
     assert f"Comparison words for 3 files: {words_of(*archives)}" in result.out
 
 
+@pytest.mark.long
 def test_checksum_list_is_signed_together_with_its_archives(
     keyed_console, archives, checksums, out
 ):
@@ -381,6 +384,7 @@ def test_full_home_is_a_file_error_and_a_rerun_finishes(
     assert saved_approvals(keyed_console, out) == recorded(keyed_console) == digests_of(tokens)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("is_saved", "code"), [(True, DONE), (False, REFUSED)])
 def test_cut_reply_does_not_stop_the_remaining_files(
     keyed_console, archives, out, is_saved, code

@@ -48,6 +48,7 @@ def test_own_rejection_has_the_same_name_for_its_token_and_the_next(
     assert [sign(later, *it).code for it in (names, (*REASON, *names))] == [REFUSED, DONE]
 
 
+@pytest.mark.long
 def test_each_colleague_and_withdrawal_needs_its_own_name(sign, token_with_sheet, tmp_path):
     for user in ("user2", "user3"):
         (colleague := Console(tmp_path / user)).make_key()

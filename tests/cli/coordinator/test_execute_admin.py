@@ -76,6 +76,7 @@ def test_impossible_trust_anchor_change_is_refused_before_a_token_is_requested(t
     assert terminal.desk.asked_for(requests.GenerateToken) == 2
 
 
+@pytest.mark.long
 def test_enforcing_mtls_needs_a_trust_anchor_the_default_admin_and_an_mtls_connection(terminal):
     enforce = ("--set-mtls-enforcement", "cluster")
     with pytest.raises(RefusedError, match="no trust anchor"):
@@ -149,6 +150,7 @@ def test_change_password_reports_a_removed_quorum_key(terminal):
     assert "removed the quorum key of user2" in ended.out + ended.err
 
 
+@pytest.mark.long
 def test_remove_mfa_allows_login_with_only_the_new_password(terminal):
     with pytest.raises(RefusedError, match="only a password"):
         terminal.execute("--remove-mfa", "user2")

@@ -137,6 +137,7 @@ def test_half_written_reply_is_not_reported_while_its_copy_stalls(
     assert not re.search("Stop|Warning|damaged|Not for this token", ended.err)
 
 
+@pytest.mark.long
 def test_extractable_key_caution_is_shown_before_waiting_for_approvals(terminal):
     def leaky(page: KeyPage) -> KeyPage:
         return replace(page, keys=tuple(replace(k, is_extractable=True) for k in page.keys))
@@ -191,6 +192,7 @@ def test_missing_watched_folder_is_reported_and_watching_resumes(terminal):
     assert "stick is not available; watching resumes when it is available again" in ended.err
 
 
+@pytest.mark.long
 def test_execute_exits_with_too_few_approvals_if_the_wait_or_the_token_expires(terminal):
     ended = terminal.sign("--wait", "30", meanwhile=[terminal.add_approvals("user2")])
     assert (ended.code, "before enough approvals were received" in ended.out) == (TOO_FEW, True)
@@ -208,6 +210,7 @@ def _without_tokens(state):
     return state
 
 
+@pytest.mark.long
 def test_failed_execution_is_reported_and_never_retried(terminal):
     def deleted_meanwhile() -> None:
         both_approve(terminal)()
@@ -332,6 +335,7 @@ def test_unknown_key_is_usage_error(terminal):
     assert "must own the private key, or its owner must share it" in hint
 
 
+@pytest.mark.long
 def test_user_and_quorum_changes_are_executed_with_admin_approvals(terminal):
     terminal.desk.raise_m()
     terminal.new_password = "a password of user4"
@@ -348,6 +352,7 @@ def test_user_and_quorum_changes_are_executed_with_admin_approvals(terminal):
         assert changed("--set-quorum", service, "--value", 3).quorum_values[service] == 3
 
 
+@pytest.mark.long
 def test_creating_and_sharing_say_on_stderr_if_the_user_has_to_register_a_key(terminal):
     terminal.desk.raise_m()
     terminal.new_password = "a password of user4"
@@ -401,6 +406,7 @@ def folders(tmp_path):
     return BatchTerminal(tmp_path)
 
 
+@pytest.mark.long
 def test_every_file_in_folder_is_signed_and_saved(folders):
     ended = folders.sign_all(meanwhile=[folders.approve("a"), folders.approve("b", "c")])
     assert ended.code == DONE, ended.out
@@ -412,6 +418,7 @@ def test_every_file_in_folder_is_signed_and_saved(folders):
     assert folders.signature_store.waiting() == ()
 
 
+@pytest.mark.long
 def test_unsignable_file_does_not_stop_rest_of_folder(folders):
     (folders.files / "empty.json").touch()
     ended = folders.sign_all("--json", meanwhile=[folders.approve(*"abc")])
@@ -423,6 +430,7 @@ def test_unsignable_file_does_not_stop_rest_of_folder(folders):
     assert output["approvers"] == ["user2", "user3"]
 
 
+@pytest.mark.long
 def test_batch_is_not_delayed_by_many_unrelated_files_in_the_watched_folder(folders):
     for number in range(400):
         (folders.drive / f"{number}.json").write_bytes(b"{}")
@@ -431,6 +439,7 @@ def test_batch_is_not_delayed_by_many_unrelated_files_in_the_watched_folder(fold
     assert "Not for this token: " in ended.err
 
 
+@pytest.mark.long
 def test_batch_reports_files_without_approvals_when_wait_expires(folders):
     def others() -> None:
         (token,) = folders.token.glob("*/?-b-????????.json")
@@ -443,6 +452,7 @@ def test_batch_reports_files_without_approvals_when_wait_expires(folders):
     assert folders.saved() == ["a.json.sig.b64", "b.json.sig.b64"]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("fault", "code", "message"),
     [
@@ -502,6 +512,7 @@ def test_sequential_batch_continues_after_a_token_expires(folders):
     assert len(list(folders.token.iterdir())) == 3
 
 
+@pytest.mark.long
 def test_sequential_batch_ends_when_wait_runs_out(folders):
     folders.desk.allow_one_key_token()
     ended = folders.sign_all("--wait", "30")
@@ -528,6 +539,7 @@ def test_deleting_an_approver_needs_a_reason_if_no_keys_have_been_seen(tmp_path)
     assert sheet.argument("username") == "user3"
 
 
+@pytest.mark.long
 def test_deleting_a_user_without_a_registered_key_needs_no_reason(tmp_path):
     terminal = AdminTerminal(tmp_path)
     terminal.execute("--create-user", "user4")

@@ -76,6 +76,7 @@ def test_any_image_is_named_in_an_operation_folder(terminal):
     assert re.findall("for a rejection: (.*)", ended.err) == ["IMG_1.jpg"]
 
 
+@pytest.mark.long
 def test_rejection_exits_with_3_until_it_is_named_with_a_reason(terminal):
     ended = terminal.sign("--json", meanwhile=[reject(terminal)])
     assert (ended.code, terminal.waits < 5) == (REFUSED, True)
@@ -90,6 +91,7 @@ def test_rejection_exits_with_3_until_it_is_named_with_a_reason(terminal):
     assert terminal.sign(*answer, meanwhile=[both_approve(terminal)]).code == DONE
 
 
+@pytest.mark.long
 def test_rejection_ends_if_its_user_approves_the_next_token(terminal):
     assert terminal.sign("--wait", "3").code == TOO_FEW
     reject(terminal, name="user3")()
@@ -124,6 +126,7 @@ def next_run(terminal) -> None:
     terminal.out = terminal.out.with_stem(f"{terminal.out.stem}-next")
 
 
+@pytest.mark.long
 def test_late_sheet_is_waited_for(terminal):
     sign_with_sheets(terminal)
     late = return_sheets(terminal, "user2", "user3")
@@ -134,6 +137,7 @@ def test_late_sheet_is_waited_for(terminal):
     assert (ended.code, ended.json["token_only"]) == (DONE, [])
 
 
+@pytest.mark.long
 def test_missing_usual_sheet_needs_a_reason_once_until_another_is_returned(terminal):
     def sign_without_sheets(*options):
         script = [return_sheets(terminal, "user2"), both_approve(terminal)]
@@ -167,6 +171,7 @@ def test_closed_subfolder_that_appears_during_the_run_gets_one_warning(terminal,
     assert "old may contain" not in ended.err
 
 
+@pytest.mark.long
 def test_rejection_stops_only_its_own_file_of_a_batch(tmp_path):
     terminal = BatchTerminal(tmp_path)
     script = [reject(terminal, "tokens/*/?-b-????????.json"), terminal.approve(*"abc")]
@@ -174,6 +179,7 @@ def test_rejection_stops_only_its_own_file_of_a_batch(tmp_path):
     assert terminal.saved() == ["a.json.sig.b64", "c.json.sig.b64"]
 
 
+@pytest.mark.long
 def test_rejection_of_one_part_applies_to_the_whole_transaction_and_has_one_name(tmp_path):
     terminal = TransactionTerminal(tmp_path)
     script = [reject(terminal, "tokens/token.part2.json"), terminal.approve()]
@@ -228,6 +234,7 @@ def test_no_token_is_requested_if_the_receipt_cannot_be_written(terminal):
     assert terminal.desk.asked_for(GenerateToken) == 0
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("is_restored", [False, True])
 def test_approvals_are_not_used_while_the_output_folder_is_missing(terminal, is_restored):
     folder = terminal.folder / "out"
@@ -277,6 +284,7 @@ def test_rejection_in_a_subfolder_or_next_to_the_token_is_found(terminal, place)
     assert (ended.code, terminal.desk.asked_for(Sign)) == (REFUSED, 0)
 
 
+@pytest.mark.long
 def test_rejection_that_arrives_as_the_command_is_interrupted_applies_to_the_next_token(
     terminal,
 ):
@@ -294,6 +302,7 @@ def test_rejection_that_arrives_as_the_command_is_interrupted_applies_to_the_nex
     )
 
 
+@pytest.mark.long
 def test_damaged_rejection_blocks_execution(terminal):
     def put():
         (terminal.drive / "token.user1.rejected.json").write_bytes(b'{"payload": "ey')
@@ -304,6 +313,7 @@ def test_damaged_rejection_blocks_execution(terminal):
     assert terminal.desk.asked_for(Sign) == 0
 
 
+@pytest.mark.long
 def test_damaged_rejection_blocks_the_next_run_after_its_folder_has_gone(terminal):
     def put():
         (terminal.drive / ".syncthing.token.user1.rejected.json.tmp").write_bytes(b"{")
@@ -336,6 +346,7 @@ def test_rejection_applies_although_it_is_gone_after_one_scan(terminal):
     assert terminal.sign(meanwhile=script).code == REFUSED
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("name", ["user3", "user9"])
 def test_open_late_warning_is_repeated_until_the_report_command_closes_it(tmp_path, name):
     terminal = ExecuteHarness(tmp_path)

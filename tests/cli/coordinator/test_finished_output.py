@@ -190,6 +190,7 @@ def test_execute_mentions_der_only_if_no_form_was_chosen(terminal):
     assert "--form" not in remarks("chosen", "--form", "base64")
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("form", ["der", "raw"])
 def test_finish_names_pem_if_it_writes_only_the_signature_of_a_draft(terminal, form):
     console = Console(terminal.folder / "home")
@@ -200,6 +201,7 @@ def test_finish_names_pem_if_it_writes_only_the_signature_of_a_draft(terminal, f
         assert (ended.code, "use --form pem" in ended.err) == (DONE, name == "root")
 
 
+@pytest.mark.long
 def test_receipt_verify_checks_both_the_content_and_the_signature_of_a_certificate(terminal):
     out = sign_with_approvals(
         terminal, "root", certificate_draft(terminal.public()), "--form", "pem"
@@ -237,6 +239,7 @@ def test_request_stores_the_form_and_certificate_options_for_later_execution(
     assert terminal.out.read_bytes().startswith(b"-----BEGIN X509 CRL") is not bool(override)
 
 
+@pytest.mark.long
 def test_each_draft_in_a_folder_is_saved_with_the_file_extension_for_its_type(tmp_path):
     terminal = BatchTerminal(tmp_path)
     own = terminal.public()
@@ -252,6 +255,7 @@ def test_each_draft_in_a_folder_is_saved_with_the_file_extension_for_its_type(tm
     assert terminal.desk.asked_for(GenerateToken) == 3
 
 
+@pytest.mark.long
 def test_batch_warns_only_of_the_crls_that_share_a_number(tmp_path):
     terminal = BatchTerminal(tmp_path)
     own = terminal.public()
@@ -303,6 +307,7 @@ def test_hsm_public_key_writes_a_new_pem_file(terminal):
         export("seal-key")
 
 
+@pytest.mark.long
 def test_crl_with_a_used_number_is_saved_but_exits_with_3(terminal):
     own, console = terminal.public(), Console(terminal.folder / "home")
     root = write_input(terminal, "root.pem", certificate_of(own))

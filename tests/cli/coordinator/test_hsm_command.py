@@ -150,6 +150,7 @@ def state(tmp_path):
     return path
 
 
+@pytest.mark.long
 def test_embedded_cluster_passes_check_and_is_unchanged(console, state, tmp_path):
     before, out = console.run("cluster", "log", "--state", state).out, tmp_path / "transcript"
     ended = console.run("hsm", "check", "--state", state, "--out", out)
@@ -163,6 +164,7 @@ def test_embedded_cluster_passes_check_and_is_unchanged(console, state, tmp_path
     assert console.run("cluster", "log", "--state", state).out == before
 
 
+@pytest.mark.long
 def test_json_lists_every_step_and_progress_goes_to_stderr(state):
     patience = TimeLimits(sign_s=0.001)
     ended = checked("--state", state, "--json", "--cluster-id", "c", limits=patience)
@@ -187,6 +189,7 @@ def test_missing_cloudhsm_cli_is_reported_with_hint(console, tmp_path):
     assert "absent" in as_json.json["steps"][0]["error"]["detail"]
 
 
+@pytest.mark.long
 def test_command_timeout_option_limits_wait(console, state):
     console.run("cluster", "fault", "hang", "--state", state)
     ended = console.run("hsm", "check", "--state", state, "--command-timeout", 1)
@@ -225,6 +228,7 @@ def test_unexpected_response_fails_only_its_own_step(tmp_path):
     assert "Not all responses were recognised." in ended.out
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("version", ["5.16.1", "5.16.10", ""])
 def test_cloudhsm_cli_version_is_reported_with_a_caution_only_for_5_16_1(
     console, state, tmp_path, version

@@ -39,6 +39,7 @@ def write_review_request(folder, data):
     return path
 
 
+@pytest.mark.long
 def test_replace_withdraws_the_waiting_acceptance_or_says_that_there_is_none(
     sign, keyed_console, tmp_path
 ):

@@ -40,6 +40,7 @@ def last_change(coordinator):
     return coordinator.recognition.journal.find(JournalEvent.RULES_CHANGED)[-1]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("requester", ["admin", "user3"])
 def test_owner_needs_one_more_person_whose_signature_is_stored(coordinator, requester):
     files = signed_change(coordinator, requester, "user1 user2 user3")
@@ -53,6 +54,7 @@ def test_owner_needs_one_more_person_whose_signature_is_stored(coordinator, requ
     assert "override_reason" not in last_change(coordinator).facts
 
 
+@pytest.mark.long
 def test_owner_counts_with_a_recorded_reason_if_too_few_stay(coordinator):
     files = signed_change(coordinator, "admin", "user1 user2", "--without", "user3")
     assert coordinator.policy("adopt", *files).code == REFUSED

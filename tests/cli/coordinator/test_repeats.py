@@ -42,6 +42,7 @@ def sign_in_a_window(terminal, data):
     coordinator.execute(coordinator.ready(coordinator.a_signing(ecdsa(data, "first.csv"))))
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("is_reviewed", [False, True])
 @pytest.mark.parametrize(
     ("data", "refused", "answer"),
@@ -65,6 +66,7 @@ def test_repeat_gets_a_token_only_with_an_answer(terminal, is_reviewed, data, re
     assert (ended.code, "first.csv" in ended.err) == (DONE, True)
 
 
+@pytest.mark.long
 def test_reason_for_a_correction_does_not_pass_its_rejection(terminal):
     sign_in_a_window(terminal, FIRST)
     what = "--sign", write_input(terminal, "pay.csv", CORRECTED), "--key", "release-key"
@@ -96,6 +98,7 @@ def test_command_ends_at_once_if_the_payments_are_signed_while_it_waits(terminal
     assert terminal.waits < 10
 
 
+@pytest.mark.long
 def test_batch_leaves_out_only_the_repeated_file(tmp_path):
     terminal = BatchTerminal(tmp_path)
     sign_in_a_window(terminal, FIRST)
@@ -109,6 +112,7 @@ def test_batch_leaves_out_only_the_repeated_file(tmp_path):
     assert terminal.sign_all("--different", meanwhile=[terminal.approve("a")]).code == DONE
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("key", ["release-key", "free-key"])
 def test_batch_signs_only_one_of_two_versions(tmp_path, key):
     terminal = BatchTerminal(tmp_path)
@@ -136,6 +140,7 @@ def test_restored_backup_remembers_the_signed_payments(tmp_path):
         new.request(new.payment(100))
 
 
+@pytest.mark.long
 def test_crl_that_was_saved_elsewhere_is_restored_as_the_refusal_says(terminal):
     public = terminal.public()
     chain = write_input(terminal, "root.pem", certificate_of(public))

@@ -68,6 +68,7 @@ def test_older_results_in_a_folder_are_refused_before_any_token(folders):
     assert (folders.out / "a.json.sig.b64").read_text() == "older"
 
 
+@pytest.mark.long
 def test_second_run_signs_only_the_files_that_an_interrupted_one_left(folders):
     assert folders.sign_all("--wait", "9", meanwhile=[folders.approve("a")]).code == TOO_FEW
     folders.token = folders.folder / "more tokens"

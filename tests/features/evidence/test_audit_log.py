@@ -317,6 +317,7 @@ def test_log_watch_reports_every_finding_immediately_but_caps_its_summary():
     assert (len(summary.findings), summary.more_findings) == (MAX_FINDINGS, 5)
 
 
+@pytest.mark.long
 def test_too_many_streams_are_refused():
     watch = LogWatch()
     for number in range(MAX_STREAMS):
@@ -668,6 +669,7 @@ def test_json_parsing_is_independent_of_chunk_boundaries(texts, size):
     assert messages_in(*(page[at : at + size] for at in range(0, len(page), size))) == texts
 
 
+@pytest.mark.long
 @given(st.lists(st.text(max_size=5), min_size=1, max_size=3))
 def test_truncated_json_page_is_refused(texts):
     page = json.dumps({"events": [{"message": text} for text in texts]})

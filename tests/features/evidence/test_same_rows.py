@@ -53,6 +53,7 @@ def as_in_0_12_0(rows):
     return [{name: cell for name, cell in row.items() if name != "rehearsal"} for row in rows]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("is_reset", [False, True])
 def test_list_report_and_export_agree_across_archives(coordinator, export_folder, is_reset):
     journal = coordinator.places.journal_file

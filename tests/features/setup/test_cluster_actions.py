@@ -206,6 +206,7 @@ def test_manual_setup_does_not_use_control_plane(env):
 # --- Waiting for a cluster ---------------------------------------------------------------
 
 
+@pytest.mark.long
 def test_two_windows_cannot_add_same_hsm_twice(tmp_path):
     env = SetupHarness(tmp_path, hsms=0)
     first, second = env.refreshed_flow(), env.refreshed_flow()

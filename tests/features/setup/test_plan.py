@@ -394,6 +394,7 @@ def test_plan_rejects_ssh_options(connection):
     assert "cluster.connect: enter a single ssh destination" in refused_plan(plan_of_others)
 
 
+@pytest.mark.long
 @given(st.integers(0, len(LEAST) - 2))
 def test_truncated_plan_is_refused(at: int):
     with pytest.raises(RefusedError):

@@ -141,6 +141,7 @@ ROUTINES = {
 }
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("routine", ROUTINES)
 def test_frequent_routine_settles_but_hides_no_copy_on_the_same_day(approver, routine):
     *files, (last, _days) = ROUTINES[routine]

@@ -96,6 +96,7 @@ class Handover(BatchHarness):
         return digests
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("is_reviewed", [False, True])
 @pytest.mark.parametrize("_round", range(4))
 def test_words_agree_after_any_corrections_withdrawals_and_renewals(

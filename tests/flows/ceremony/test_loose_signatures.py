@@ -138,6 +138,7 @@ def test_entries_are_split_between_ceremonies_and_unknown_ones_are_kept(live):
     ]
 
 
+@pytest.mark.long
 def test_recent_signature_is_reassigned_if_its_key_is_new_or_it_is_not_counted(live):
     recent, roster, file = RecentSignatures(), a_roster(), ParsedFile("a.dat", signed(live[0]))
     recent.keep(file)

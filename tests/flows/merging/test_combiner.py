@@ -493,6 +493,7 @@ def names_and_checks(*files, **options):
     return names, sorted(it.check_id for it in result.findings)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("word", WORDS)
 def test_name_that_accompanies_a_signature_decides_whose_key_a_file_is(word):
     for name in ("li", f"li_{word}"):
@@ -558,6 +559,7 @@ def advice(data):
     return str(finding.words)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     "console",
     ["cp850", *(pytest.param(n, marks=pytest.mark.long) for n in ("cp437", "cp1252", "utf-8"))],
@@ -577,6 +579,7 @@ def test_signature_redirected_in_powershell_is_answered_with_out_option(console,
         )
 
 
+@pytest.mark.long
 def test_signature_that_is_one_byte_short_is_answered_with_leading_zero():
     whole = raw_signature("ann")
     for first in range(256):

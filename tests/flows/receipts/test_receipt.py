@@ -239,6 +239,7 @@ def test_receipt_with_registration_token_gives_one_clear_error():
     )
 
 
+@pytest.mark.long
 @pytest.mark.skipif(not shutil.which("jq"), reason="jq is not installed")
 def test_shell_recipe_in_both_guides_lists_the_keys_that_signed(tmp_path):
     pages = [ROOT / "resources/help" / name for name in ("sheets.md", "sheets.de.md")]

@@ -96,6 +96,7 @@ def test_rejected_token_is_stored_once_and_without_approvals():
     assert (stored.token.approvals, stored.statement.signatures) == ((), ())
 
 
+@pytest.mark.long
 def test_receipt_with_twenty_rejected_tokens_fits_in_qr_codes():
     files = [an_earlier_token(minutes=minutes) for minutes in range(1, 21)]
     receipt = with_rejections(a_receipt(), [a_rejection(file.digest) for file in files], files)

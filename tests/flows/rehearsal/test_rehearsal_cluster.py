@@ -67,6 +67,7 @@ def test_three_registered_users_share_key_that_needs_two_approvals(ready):
     assert refused.value.code != Refusal.QUORUM_FAILED
 
 
+@pytest.mark.long
 def test_token_reuse_step_fails_unless_the_cluster_refuses_the_used_token(ready):
     cluster, key = ready
     hsm, where = log_in(cluster), KeyFilter(reference=key.reference)
@@ -86,6 +87,7 @@ def test_generated_rehearsal_secrets_are_unique_and_ascii():
     assert all(len(text) == 19 and text.isascii() for text in secrets)
 
 
+@pytest.mark.long
 def test_verification_fails_with_root_of_another_cluster(tmp_path):
     ground = RehearsalCluster(tmp_path, cost=FAST_ARGON2)
     ground.read_certificates()

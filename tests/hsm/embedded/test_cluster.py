@@ -114,6 +114,7 @@ def test_status_reflects_cluster_and_survives_reopening(quorum_cluster, path):
         assert again.session().log_in("user1").ask(r.ListKeys()).total == 2
 
 
+@pytest.mark.long
 def test_two_consoles_see_each_others_changes(active_cluster, console):
     def create(hsm, start):
         for number in range(5):
@@ -194,6 +195,7 @@ def test_long_session_does_not_leak_memory(quorum_cluster):
 # --- Sessions ---
 
 
+@pytest.mark.long
 def test_killed_process_loses_its_token_and_its_lock_is_removed(quorum_cluster, path, console):
     locks = path.with_name("cluster.db.sessions")
     hsm = quorum_cluster.session().log_in("user2")

@@ -158,6 +158,7 @@ def end_of(child):
     return child.exitstatus
 
 
+@pytest.mark.long
 def test_password_is_not_echoed_and_ctrl_c_interrupts_prompt(child):
     child.sendline(ACTIVATE[0])
     for answer in ACTIVATE[1:]:
@@ -175,6 +176,7 @@ def test_password_is_not_echoed_and_ctrl_c_interrupts_prompt(child):
     assert end_of(child) == INTERRUPTED
 
 
+@pytest.mark.long
 def test_dropped_session_exits_without_response(child):
     child.sendline("fault drop-before")
     child.expect_exact(PROMPT)

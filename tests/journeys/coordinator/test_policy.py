@@ -221,6 +221,7 @@ def test_rolled_back_policy_is_refused_and_nothing_is_executed(policy_ui):
     assert isinstance(policy_ui.context.state, LoggedIn)
 
 
+@pytest.mark.long
 def test_approvals_dialog_drops_added_files_if_closed_early(policy_ui):
     policy_ui.require_sheets()
     path = policy_ui.request_relaxation()

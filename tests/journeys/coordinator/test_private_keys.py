@@ -110,6 +110,7 @@ def test_key_of_the_coordinators_other_account_is_not_named(tmp_path, evidence):
     assert not is_named(coordinator, ReturnedFile("private.pem", private_pem("user2")))
 
 
+@pytest.mark.long
 def test_execute_names_a_key_that_arrives_but_not_one_that_was_in_the_folder(tmp_path):
     terminal = ExecuteHarness(tmp_path)
     sent = private_pem("user2")

@@ -595,6 +595,7 @@ def test_random_team_has_the_votes_that_the_token_counter_accepts(dice):
         assert (quorum.votes, quorum.is_met) == (len(tally.votes), tally.is_complete), roster
 
 
+@pytest.mark.long
 def test_random_team_that_could_store_a_change_can_adopt_it_with_a_reason_at_most(dice):
     for _ in range(100):
         roster = a_random_roster(dice)

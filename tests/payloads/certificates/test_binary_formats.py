@@ -200,6 +200,7 @@ def test_changing_any_word_of_a_zone_file_changes_the_preview_or_is_reported():
     assert_all_noticed(ZONE, mutants)
 
 
+@pytest.mark.long
 def test_changing_any_fit_node_or_property_changes_the_preview_or_is_reported():
     dice = random.Random(40)
     is_shown = (at for at in range(len(FIT)) if FIT[at] or at < 40)  # Padding is not shown.

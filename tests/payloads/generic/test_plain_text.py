@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for previews of plain text and of content that no reader recognises."""
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -12,6 +13,7 @@ from tests.payloads.real_life import OTHER_IBAN, OWN_IBAN, SUPPLIERS, payments
 SCRIPT = "#!/bin/sh\nset -e\n\necho hello # greet\n"
 
 
+@pytest.mark.long
 @given(st.integers(0, len(SCRIPT) - 2), st.integers(0, 1), st.text(max_size=1))
 def test_changing_any_character_changes_the_preview_or_causes_a_warning(at, removed, added):
     changed = SCRIPT[:at] + added + SCRIPT[at + removed :]

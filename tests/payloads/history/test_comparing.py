@@ -5,6 +5,7 @@ import hashlib
 import json
 from dataclasses import replace
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -164,6 +165,7 @@ WORDS = st.text('ab."\0\u00e4\u202e', max_size=5)
 FIELDS = st.dictionaries(WORDS, WORDS | st.integers(), max_size=6)
 
 
+@pytest.mark.long
 @settings(max_examples=20)
 @given(FIELDS, FIELDS)
 def test_any_two_json_payloads_have_differences_unless_identical(one, other):

@@ -242,6 +242,7 @@ ROWS = st.tuples(
 )
 
 
+@pytest.mark.long
 @given(st.lists(st.lists(ROWS, max_size=4), max_size=3), st.sampled_from(("", "\n", "\r\n")))
 def test_payments_equal_those_that_were_written(batches, end):
     records = records_of(*(batch(*(entry(*row) for row in rows)) for rows in batches))

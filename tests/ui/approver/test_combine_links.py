@@ -57,6 +57,7 @@ def save_with_reason(custodian):
     return entry.texts("rejections")
 
 
+@pytest.mark.long
 def test_link_on_signed_page_adds_token_and_reply_and_sets_the_folder(custodian, tmp_path):
     stage = custodian.stage
     elsewhere = (stage.drive / "ann.pub").rename(tmp_path / "ann.pub")
@@ -81,6 +82,7 @@ def test_link_on_signed_page_adds_token_and_reply_and_sets_the_folder(custodian,
     assert folders == [stage.drive]
 
 
+@pytest.mark.long
 def test_signing_does_not_fill_combine(custodian):
     review(custodian.stage)
     custodian.stage.approve()
@@ -88,6 +90,7 @@ def test_signing_does_not_fill_combine(custodian):
     assert not custodian.stage.controller.at_combine().rows
 
 
+@pytest.mark.long
 def test_signed_page_reports_expiry_and_keeps_the_file(approver):
     review(approver)
     approver.approve()
@@ -104,6 +107,7 @@ def test_signed_page_reports_expiry_and_keeps_the_file(approver):
     assert view.combine.isVisible()
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("case", ["expired", "sheet"])
 def test_neither_page_has_a_link_unless_the_token_is_valid_and_plain(custodian, case):
     stage = custodian.stage
@@ -120,6 +124,7 @@ def test_neither_page_has_a_link_unless_the_token_is_valid_and_plain(custodian, 
     assert not links_after_rejection(stage)
 
 
+@pytest.mark.long
 def test_review_link_opens_the_review_and_signs_nothing(custodian):
     stage = custodian.stage
     custodian.add("token.json", "ann.sig")
@@ -131,6 +136,7 @@ def test_review_link_opens_the_review_and_signs_nothing(custodian):
     assert JournalEvent.TOKEN_SIGNED not in stage.event_names()
 
 
+@pytest.mark.long
 def test_review_link_refuses_a_file_that_was_replaced(custodian):
     stage = custodian.stage
     custodian.add("token.json")
@@ -142,6 +148,7 @@ def test_review_link_refuses_a_file_that_was_replaced(custodian):
     assert str(stage.page.error.title) == "The file has been replaced"
 
 
+@pytest.mark.long
 def test_pasted_token_is_saved_for_the_review(custodian):
     stage = custodian.stage
     QApplication.clipboard().setText(a_file(NEXT_TOKEN).decode())
@@ -155,6 +162,7 @@ def test_pasted_token_is_saved_for_the_review(custodian):
     assert stage.page.state.token == NEXT_TOKEN
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("is_signed", [False, True])
 def test_own_rejection_is_shown_once_and_needs_a_reason(custodian, is_signed):
     stage = custodian.stage
@@ -178,6 +186,7 @@ def test_own_rejection_is_shown_once_and_needs_a_reason(custodian, is_signed):
     assert save_with_reason(custodian) == (f"{start}: Nobody told me",)
 
 
+@pytest.mark.long
 def test_own_rejection_appears_on_return_and_ends_with_a_later_approval(custodian):
     stage = custodian.stage
     custodian.add("token.json", "ann.sig", "ben.sig")
@@ -196,6 +205,7 @@ def test_own_rejection_appears_on_return_and_ends_with_a_later_approval(custodia
     assert len(custodian.save()) == 2
 
 
+@pytest.mark.long
 def test_rejection_by_another_process_stops_the_save(custodian):
     stage = custodian.stage
     custodian.add("token.json", "ann.sig", "ben.sig")
@@ -211,6 +221,7 @@ def test_rejection_by_another_process_stops_the_save(custodian):
     assert len(save_with_reason(custodian)) == 1
 
 
+@pytest.mark.long
 def test_rejection_without_a_roster_keeps_count_and_countdown(keyless_stage):
     custodian = CombineDriver(keyless_stage.open_window())
     keyless_stage.write_file(a_rejection(BARE_TOKEN.digest).data, "no.json")
@@ -226,6 +237,7 @@ def test_rejection_without_a_roster_keeps_count_and_countdown(keyless_stage):
     assert "Add your team's roster" in custodian.note
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("contents", "is_reviewed"),
     [
@@ -253,6 +265,7 @@ def test_only_new_tokens_open_in_the_review_after_saving(custodian, contents, is
     assert custodian.page.isVisible() != is_reviewed
 
 
+@pytest.mark.long
 def test_new_token_joins_unsaved_work(custodian):
     custodian.add("token.json", "ann.sig")
 
@@ -261,6 +274,7 @@ def test_new_token_joins_unsaved_work(custodian):
     assert custodian.row("next.json").isVisible()
 
 
+@pytest.mark.long
 def test_new_token_stays_in_combine_without_a_key(keyless_stage):
     custodian = CombineDriver(keyless_stage.open_window())
     custodian.add("token.json", "ann.sig", "ben.sig")
@@ -298,6 +312,7 @@ def decide_and_combine(custodian, token, name, *, approves=True):
     return custodian.page._state
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("approves", [True, False])
 def test_link_shows_the_decided_token_although_a_newer_one_is_listed(custodian, approves):
     custodian.stage.write_file(NEXT_TOKEN, "next.json")
@@ -309,6 +324,7 @@ def test_link_shows_the_decided_token_although_a_newer_one_is_listed(custodian, 
     assert [file.token for file in state.selection.set_aside] == [NEXT_TOKEN]
 
 
+@pytest.mark.long
 def test_link_does_not_complete_the_next_token_with_a_spare_signature(custodian):
     decide_and_combine(custodian, BARE_TOKEN, "token.json")
     custodian.add("ann.sig", "ben.sig")
@@ -322,6 +338,7 @@ def test_link_does_not_complete_the_next_token_with_a_spare_signature(custodian)
     assert "ben.sig" in plain(custodian.page.set_aside.message_label.text())
 
 
+@pytest.mark.long
 def test_link_keeps_an_early_signature_if_the_listed_token_expired_long_ago(custodian):
     old = a_service_token(service="key-usage", issued_at=NOW - timedelta(hours=1))
     custodian.stage.write_file(old, "old.json")

@@ -47,6 +47,7 @@ def set_aside(custodian):
     return plain(custodian.page.set_aside.message_label.text())
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("age_s", [0, 20], ids=["same second", "older"])
 def test_other_valid_token_is_saved_after_one_click(custodian, age_s):
     users = ("ann", "ben")
@@ -67,6 +68,7 @@ def test_other_valid_token_is_saved_after_one_click(custodian, age_s):
     assert custodian.save() == [(user, key_of(user).sign(other.digest)) for user in users]
 
 
+@pytest.mark.long
 def test_each_of_three_tokens_can_be_reached(custodian):
     (custodian.stage.drive / "docs").mkdir()
     custodian.stage.write_file(a_service_token(requester="eve"), "docs/token.json")
@@ -80,6 +82,7 @@ def test_each_of_three_tokens_can_be_reached(custodian):
     assert len(offered(custodian)) == 2
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("advice", ["ben.pub", "ben.sig"])
 def test_unverified_signature_does_not_follow_a_switch_by_itself(custodian, advice):
     files = ("next.json", "token.json", "ann.sig", "ann.pub", "ben.sig")
@@ -96,6 +99,7 @@ def test_unverified_signature_does_not_follow_a_switch_by_itself(custodian, advi
     assert custodian.save() == [("ann", raw_signature("ann")), ("ben", raw_signature("ben"))]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("action", ["link", "add", "remove"])
 def test_rejection_returns_with_its_token_but_unverified_signatures_do_not(custodian, action):
     custodian.stage.write_file(a_rejection(NEXT_TOKEN.digest).data, "no.json")
@@ -116,6 +120,7 @@ def test_rejection_returns_with_its_token_but_unverified_signatures_do_not(custo
     assert not custodian.page.save.isEnabled()
 
 
+@pytest.mark.long
 def test_leaving_a_saved_list_keeps_another_valid_token(custodian):
     custodian.add("next.json", "token.json", "ann.sig", "ben.sig", "ann.pub", "ben.pub")
     switch(custodian, "token.json")
@@ -127,6 +132,7 @@ def test_leaving_a_saved_list_keeps_another_valid_token(custodian):
     assert [*offered(custodian)] == ["next.json"]
 
 
+@pytest.mark.long
 def test_links_end_when_the_tokens_expire(custodian, qtbot):
     custodian.add("next.json", "token.json")
     assert offered(custodian)
@@ -136,6 +142,7 @@ def test_links_end_when_the_tokens_expire(custodian, qtbot):
     qtbot.waitUntil(custodian.page.other_tokens.isHidden)
 
 
+@pytest.mark.long
 def test_signature_with_a_slow_clock_is_named_until_its_key_is_added(custodian):
     sign(custodian, "ann", NEXT_TOKEN, "ann.sig", NOW - timedelta(minutes=3))
     custodian.add("token.json", "next.json", "ann.sig")
@@ -148,6 +155,7 @@ def test_signature_with_a_slow_clock_is_named_until_its_key_is_added(custodian):
     assert len(custodian.save()) == 2
 
 
+@pytest.mark.long
 def test_surplus_signature_of_the_saved_token_is_not_named(custodian):
     set_date(custodian.stage.drive / "cat.sig", NOW - timedelta(seconds=1))
     custodian.add("token.json", "ann.sig", "ben.sig", "cat.sig")
@@ -159,6 +167,7 @@ def test_surplus_signature_of_the_saved_token_is_not_named(custodian):
     assert not offered(custodian)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("slow_hours", [0, 24])
 def test_yesterdays_files_are_not_named(custodian, slow_hours):
     then = NOW - timedelta(hours=15)
@@ -172,6 +181,7 @@ def test_yesterdays_files_are_not_named(custodian, slow_hours):
     assert not offered(custodian)
 
 
+@pytest.mark.long
 def test_rejection_in_a_subfolder_applies_only_to_its_own_token(custodian):
     stage = custodian.stage
     (stage.drive / "mail" / "inbox").mkdir(parents=True)
@@ -211,6 +221,7 @@ def signed_copy(token, *users):
     return token
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("is_bare", [True, False])
 @pytest.mark.parametrize("signers", [["ben"], ["ann", "cat"]])
 def test_late_reply_to_an_expired_token_is_named_while_it_is_needed(
@@ -232,6 +243,7 @@ def test_late_reply_to_an_expired_token_is_named_while_it_is_needed(
     assert "expired" not in set_aside(custodian)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("token_age", "reply_age", "is_named"), [(12, 0, True), (12, 5, False), (0, 0, False)]
 )
@@ -249,6 +261,7 @@ def test_reply_that_is_added_with_the_expired_token_is_judged_by_its_date(
     assert ("ben.old.sig" in set_aside(custodian)) == is_named
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("case", ["old token", "valid token", "other service", "combined"])
 def test_signature_that_is_not_a_late_reply_is_not_named(custodian, case):
     fields = {

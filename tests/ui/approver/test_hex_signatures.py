@@ -1,12 +1,14 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for a signature in hex on the Combine signatures page."""
 
+import pytest
 from PySide6.QtWidgets import QApplication
 
 from tests.tokens.bare_tokens import raw_signature
 from tests.ui.approver.combine_driver import CombineDriver
 
 
+@pytest.mark.long
 def test_combine_names_hex_in_a_file_and_in_pasted_text(keyless_stage):
     custodian = CombineDriver(keyless_stage.open_window())
     keyless_stage.write_file(raw_signature("ben").hex("\n", -30).encode("utf-16"), "ben.txt")

@@ -24,6 +24,7 @@ def test_role_in_a_keys_name_is_not_taken_for_its_user(approver):
     assert not account_warning("admin", replace(key_info, name="admin"), ())
 
 
+@pytest.mark.long
 def test_unfamiliar_account_needs_a_tick_and_becomes_the_keys_user(approver):
     approver.open()
     approver.approve()
@@ -45,6 +46,7 @@ def test_unfamiliar_account_needs_a_tick_and_becomes_the_keys_user(approver):
     assert approver.ask_to_approve().signer.decision.username == "ann"
 
 
+@pytest.mark.long
 def test_dialog_names_the_cluster_on_which_the_key_keeps_its_user(approver):
     key = approver.store.key_info("user1").fingerprint.hex()
     settings = approver.context.settings.with_user(key, "user1", "crypto-user", "cluster-a")
@@ -54,6 +56,7 @@ def test_dialog_names_the_cluster_on_which_the_key_keeps_its_user(approver):
     )
 
 
+@pytest.mark.long
 def test_unused_key_is_preselected_even_if_only_the_journal_knows_the_used_one(approver):
     approver.click(registration_dialog(approver, "user1").primary)
     approver.context.change_settings(replace(approver.context.settings, remembered=()))
@@ -68,6 +71,7 @@ def test_unused_key_is_preselected_even_if_only_the_journal_knows_the_used_one(a
     assert "The key user1 has been used before" in visible_text(dialog)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("user", ["user1", "USER1", "ann"])
 def test_own_registration_needs_no_tick(approver, user):
     key = approver.store.key_info("user1").fingerprint.hex()

@@ -28,6 +28,7 @@ def open_token(approver, number):
     )
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("action", ["ask_to_approve", "ask_to_reject"])
 def test_old_key_stays_preselected_with_a_dated_note(approver, action):
     open_token(approver, 1)

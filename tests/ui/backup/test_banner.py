@@ -88,6 +88,7 @@ def test_backup_is_made_a_minute_after_the_last_decision_and_rotated(computer):
     assert not banner_of(computer.stage).isVisible()
 
 
+@pytest.mark.long
 def test_decision_is_backed_up_after_the_clock_was_set_back(computer):
     computer.decide()
     computer.wait(days=-1)
@@ -103,6 +104,7 @@ def test_closing_backs_up_only_new_decisions(computer, decisions):
     assert len(computer.backups) == 1 + decisions
 
 
+@pytest.mark.long
 def test_missing_drive_is_reported_once_and_used_when_it_returns(computer):
     banner = banner_of(computer.stage)
     computer.folder.rename(computer.away)
@@ -195,6 +197,7 @@ def test_omitted_link_is_reported_by_the_banner_or_on_closing(computer, was_repo
     assert texts == ["The automatic backup is incomplete"] * (not was_reported)
 
 
+@pytest.mark.long
 def test_broken_journal_is_reported_and_copied_only_once(computer):
     computer.decide()
     journal = computer.stage.places.journal_file
@@ -206,6 +209,7 @@ def test_broken_journal_is_reported_and_copied_only_once(computer):
     assert len(computer.backups) == 2
 
 
+@pytest.mark.long
 def test_reminder_appears_after_seven_days_if_backups_were_never_set_up(stage):
     user, banner = user_of(with_backups(stage)), banner_of(stage)
     stage.book.record(JournalEvent.TOKEN_REJECTED)
@@ -252,6 +256,7 @@ def test_code_and_folder_can_be_changed(computer):
         open_backup(max(other.iterdir()), Secret(computer.code))
 
 
+@pytest.mark.long
 def test_code_is_not_saved_if_the_first_backup_fails(stage):
     user = user_of(with_backups(stage))
     stage.book.record(JournalEvent.TOKEN_REJECTED)
@@ -305,6 +310,7 @@ def test_german_menu_keeps_unique_mnemonics(german, keyless_stage):
     assert len(letters) == len(set(letters)), texts
 
 
+@pytest.mark.long
 def test_unfinished_restore_can_be_repeated_without_a_window(computer, tmp_path):
     places = AppFolders.under(tmp_path / "new")
     places.state.mkdir(parents=True)
@@ -431,6 +437,7 @@ def test_backing_up_a_key_again_asks_for_the_code_and_the_passphrase(computer):
     computer.stage.store.restore(key_file.read_bytes(), secret(), code, "copy", protection)
 
 
+@pytest.mark.long
 def test_earlier_passphrase_does_not_hide_that_the_backup_is_missing(computer):
     (computer.folder / "user1.key-backup.json").unlink()
     computer.stage.book.record(JournalEvent.PASSPHRASE_CHANGED, key="user1")
@@ -452,6 +459,7 @@ def test_key_that_the_folder_lacks_is_named_in_the_dialog_and_on_the_keys_tab(co
     computer.user.read(r"no readable backup of key user1\.$")
 
 
+@pytest.mark.long
 def test_coordinators_dialog_names_the_key_that_a_new_code_will_not_restore(computer):
     stage, status = computer.stage, backup_status(computer.stage.places)
     RecordsBackupDialog(stage.context, stage.book, status, tuple, stage.window).open()
@@ -504,6 +512,7 @@ def test_folder_without_a_backup_is_reported(keyless_stage):
     user.read("No backup in this folder")
 
 
+@pytest.mark.long
 def test_folder_with_only_a_key_restores_it(stage):
     user = user_of(with_backups(stage))
     stage.write_file(stage.store.backup("user1", secret()).data, "user1.key-backup.json")
@@ -616,6 +625,7 @@ def test_folder_without_records_restores_at_most_one_key(stage, stored, chosen, 
         assert paths[restored].name in user.text
 
 
+@pytest.mark.long
 def test_key_backup_is_restored_as_a_key_even_if_named_like_records(stage):
     path = stage.write_file(stage.store.backup("user1", secret()).data, "user1.backup")
     with_backups(stage).context.restore_asked.emit(path)
@@ -623,6 +633,7 @@ def test_key_backup_is_restored_as_a_key_even_if_named_like_records(stage):
     assert len(stage.window.findChildren(RestoreDialog)) == 1
 
 
+@pytest.mark.long
 def test_key_backup_chooser_takes_one_file_and_starts_in_the_folder(stage):
     backup = stage.store.backup("user1", secret())
     for name in ("a", "b"):
@@ -639,6 +650,7 @@ def test_key_backup_chooser_takes_one_file_and_starts_in_the_folder(stage):
     assert choosers == [(QFileDialog.FileMode.ExistingFile, stage.drive)]
 
 
+@pytest.mark.long
 def test_no_dialog_opens_if_its_parent_is_closed_early(stage):
     parent = TaskDialog("Question", "Continue", with_backups(stage).window)
     parent.open()

@@ -65,6 +65,7 @@ def run_test(user, code, passphrase=PASSPHRASE) -> None:
     user.click("Test backup")
 
 
+@pytest.mark.long
 @pytest.mark.linux_only("coordinator")
 def test_released_backup_passes_in_the_coordinators_window(coordinator, released):
     before = {path: path.read_bytes() for path in released.iterdir()}
@@ -115,6 +116,7 @@ def test_released_backup_in_the_approvers_window(keyless_stage, released, is_dam
     assert "Key ann opens" in user.text
 
 
+@pytest.mark.long
 def test_own_backup_passes_only_with_its_code_and_passphrase(stage, backed_up):
     user, code, _folder = backed_up
     events = stage.event_names()
@@ -128,6 +130,7 @@ def test_own_backup_passes_only_with_its_code_and_passphrase(stage, backed_up):
     assert stage.event_names() == events
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("spoil", "title", "problem"),
     [
@@ -144,6 +147,7 @@ def test_damaged_or_missing_key_file_is_reported(backed_up, spoil, title, proble
     assert (heading(user), problem in user.text) == (title, True)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("name", ["user1.key-backup.json", "user1.backup", "user1"])
 def test_key_with_its_own_code_is_tested_with_the_records(stage, backed_up, name):
     user, code, folder = backed_up
@@ -161,6 +165,7 @@ def test_ca_backup_is_found_by_its_content_unless_it_is_hidden(released):
     assert [(key.name, key.is_ca) for key in list_contents(released).keys] == [("ours", True)]
 
 
+@pytest.mark.long
 def test_folder_without_a_backup_cannot_be_tested(stage):
     user = user_of(with_backups(stage))
     user.choose_from_menu("Test backup")
@@ -169,6 +174,7 @@ def test_folder_without_a_backup_cannot_be_tested(stage):
     assert not user.controls(QAbstractButton, "Test backup")
 
 
+@pytest.mark.long
 def test_backup_of_an_earlier_key_with_the_same_name_gets_a_warning(stage):
     manager = stage.context.manager
     path = stage.drive / "user1.key-backup.json"

@@ -4,6 +4,8 @@
 import subprocess
 import sys
 
+import pytest
+
 PROGRAM = """
 import threading, weakref
 from PySide6.QtCore import QObject, QTimer
@@ -30,6 +32,7 @@ app.exec()
 """
 
 
+@pytest.mark.long
 def test_garbage_is_not_collected_by_a_job_but_by_the_event_loop():
     command = [sys.executable, "-c", PROGRAM]
     result = subprocess.run(command, capture_output=True, text=True, check=True, timeout=120)

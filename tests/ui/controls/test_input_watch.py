@@ -214,6 +214,7 @@ def test_handler_may_delete_its_button(window):
     assert not shiboken6.isValid(target)
 
 
+@pytest.mark.long
 def test_help_turns_a_page_for_each_quick_click(show, qapp):
     help_window = show(HelpWindow("T1", "en", None))
     qapp.processEvents()

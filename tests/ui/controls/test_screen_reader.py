@@ -77,6 +77,7 @@ def test_focused_countdown_is_silent_until_it_expires(listener, qtbot, show):
     assert spoken_name(countdown.time_label).startswith("0:00 expired")
 
 
+@pytest.mark.long
 def test_each_checksum_result_is_announced_once(approver, listener):
     open_payload(approver).checksum.field.setFocus()
     listener.heard()

@@ -19,6 +19,7 @@ def test_tab_reaches_each_approvers_status_before_the_footer(coordinator_ui):
     assert any(message.startswith("user2. Approved") for message in heard)
 
 
+@pytest.mark.long
 def test_login_moves_the_focus_to_the_heading_of_the_form(logged_in_ui):
     assert spoken_name(logged_in_ui.window.focusWidget()) == "New operation"
 

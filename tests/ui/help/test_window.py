@@ -82,6 +82,7 @@ def test_back_restores_the_scroll_position(window):
     assert window.browser.verticalScrollBar().value() == 120
 
 
+@pytest.mark.long
 def test_contents_open_a_section_by_keyboard(window):
     QTest.keyClick(window.contents, Qt.Key.Key_Down)
     QTest.keyClick(window.contents, Qt.Key.Key_Return)
@@ -116,6 +117,7 @@ def test_search_highlights_the_synonyms_that_it_found(window):
     assert marked == {"laptop", "stolen", "computer"}
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("query", "name"),
     [
@@ -144,6 +146,7 @@ def test_links_outside_the_guides_are_reported_and_not_followed(window):
     assert not window.browser.openLinks()
 
 
+@pytest.mark.long
 def test_links_in_the_text_work_by_keyboard(window):
     window.show_page("checks")
     QTest.keyClick(window.browser, Qt.Key.Key_Tab)
@@ -151,6 +154,7 @@ def test_links_in_the_text_work_by_keyboard(window):
     assert not _shows(window, "checks")
 
 
+@pytest.mark.long
 def test_check_in_a_table_is_scrolled_into_view(window):
     window.resize(800, 400)
     window.show_page("P1")
@@ -218,6 +222,7 @@ def test_short_section_prints_on_one_page(language, topic, paper):
     assert pages[0] == 1 < pages[1]
 
 
+@pytest.mark.long
 def test_section_is_saved_as_pdf_without_replacing_a_file(approver, tmp_path):
     approver.controller.open_help("T1")
     window, path = approver.dialog(HelpWindow), tmp_path / "section.pdf"
@@ -254,6 +259,7 @@ def test_f1_opens_the_section_for_the_current_page_in_one_window(approver):
         assert _shows(window, topic)
 
 
+@pytest.mark.long
 def test_f1_in_a_modal_dialog_opens_help_that_is_not_blocked(approver):
     approver.controller.open_settings()
     dialog = _activated(approver.dialog(SettingsDialog))
@@ -293,6 +299,7 @@ def test_finding_in_the_banner_opens_its_check(approver):
     assert _shows(approver.dialog(HelpWindow), "T6")
 
 
+@pytest.mark.long
 def test_topic_of_a_review_depends_on_its_sheet(approver, tmp_path):
     approver.open()
     assert current_topic(approver.window) == "openssl#sign-a-token"

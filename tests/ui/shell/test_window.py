@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for the tabs, the status line, footers and the text size."""
 
+import pytest
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QWidget
@@ -61,6 +62,7 @@ def test_footer_stays_in_place_when_messages_appear_and_the_page_scrolls(show):
     assert _top(approve) == place
 
 
+@pytest.mark.long
 def test_text_size_shortcuts_apply_immediately_and_are_saved(approver, qapp):
     window, control = approver.window, Qt.KeyboardModifier.ControlModifier
     normal = window.tabs.font().pointSizeF()

@@ -456,6 +456,7 @@ def test_names_of_one_csr_are_dropped_when_another_is_chosen(operator, tmp_path)
     assert dialog.names.toPlainText() == "DNS:b.example"
 
 
+@pytest.mark.long
 def test_newest_crl_is_exported_as_der(qtbot, tmp_path):
     stage = CoordinatorStage(qtbot, tmp_path)
     operator, ca = CaOperator(stage), SoftwareCa(tmp_path / "ca", now=stage.clock())

@@ -139,6 +139,7 @@ def both(qtbot, tmp_path) -> Iterator[Player]:
     player.practice.close()
 
 
+@pytest.mark.long
 def test_first_sample_takes_at_most_five_clicks_in_approver_only_practice(alone):
     alone.approve_first_sample()
     assert 1 + alone.clicks <= 5  # Start practice is the first click
@@ -328,6 +329,7 @@ def test_certificate_sample_is_signed_after_a_payment_sample(both):
     both.reach(PracticeStage.FINISHED)
 
 
+@pytest.mark.long
 def test_practice_adds_no_key_by_any_route(alone, tmp_path):
     controller, path = alone.guide.approver.controller, tmp_path / "real.key"
     manager, protection = controller.context.manager, Protection.PASSPHRASE_ONLY

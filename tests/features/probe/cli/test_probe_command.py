@@ -381,6 +381,7 @@ def test_clean_up_belongs_to_one_cluster(site, tmp_path):
     assert (site.probe(), site.content, site.credentials) == (DONE, INITIAL_CONTENTS, [])
 
 
+@pytest.mark.long
 def test_clean_up_resumes_after_all_hsms_were_replaced(site):
     site.kill_in_use()
     (path,) = site.credentials
@@ -388,6 +389,7 @@ def test_clean_up_resumes_after_all_hsms_were_replaced(site):
     assert (site.probe(), site.content, site.credentials) == (DONE, INITIAL_CONTENTS, [])
 
 
+@pytest.mark.long
 def test_damaged_credentials_are_reported(site):
     site.kill_in_use()
     site.credentials[0].write_text("[]")

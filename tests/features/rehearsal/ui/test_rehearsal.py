@@ -124,6 +124,7 @@ def test_dispose_deletes_the_window(qapp):
 # --- Approver, coordinator and auditor ---
 
 
+@pytest.mark.long
 def test_approver_driver_raises_an_error_for_an_invalid_token(driver, tmp_path):
     secret = Secret("lamp orbit cactus")
     edited = a_file(a_service_token(service="user")).replace(b'"user"', b'"quorum"', 1)

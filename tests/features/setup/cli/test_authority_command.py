@@ -174,6 +174,7 @@ def test_ca_creation_fails_before_prompting_if_country_is_invalid_or_keyring_mis
     assert "--passphrase-only" in alone.err
 
 
+@pytest.mark.long
 def test_lost_certificate_of_an_imported_ca_can_be_restored(console, pair):
     ended = import_pair(console, pair, typed=TWICE)
     assert ended.code == DONE, ended.err
@@ -185,6 +186,7 @@ def test_lost_certificate_of_an_imported_ca_can_be_restored(console, pair):
     assert console.certificate("theirs") == a_certificate()
 
 
+@pytest.mark.long
 def test_import_accepts_encrypted_key_from_fd_and_refuses_invalid_pair(console, pair):
     (key, certificate), plain = pair, pair[0].read_bytes()
     for other, code in ((certificate, LOCKED), (key, FILE)):

@@ -89,6 +89,7 @@ def test_set_up_continues_once_the_other_cluster_is_confirmed(tmp_path, earlier_
     assert test == replace(earlier, connections=())
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("serials", ["AB", "AC"])
 def test_set_up_changes_nothing_while_the_host_reaches_the_test_cluster(tmp_path, serials):
     site = TwoClusters(tmp_path)
@@ -101,6 +102,7 @@ def test_set_up_changes_nothing_while_the_host_reaches_the_test_cluster(tmp_path
     assert site.book.all() == known
 
 
+@pytest.mark.long
 def test_new_connection_to_the_test_cluster_changes_nothing(tmp_path):
     site = TwoClusters(tmp_path)
     known = site.book.update(TEST, lambda it: replace(it, connections=()))
@@ -123,6 +125,7 @@ def test_needless_option_is_explained_for_a_cluster_first_identified_without_its
     assert "Signed files from user1" in site.run("--wait", 0).out
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("serials", ["AB", "AC"], ids=["corrected ID", "restored"])
 def test_refusal_names_the_way_out_if_the_host_is_right(tmp_path, serials):
     site = TwoClusters(tmp_path)

@@ -188,6 +188,7 @@ def test_ca_is_restored_from_backup_and_deleted_without_leftovers(ca_env, tmp_pa
 # --- importing a CA ---
 
 
+@pytest.mark.long
 def test_ca_created_with_aws_guide_commands_can_be_imported_once(present):
     sealed = openssl("pkcs8", "-topk8", "-passout", "pass:pem pass", data=pem_of(a_key()))
     with pytest.raises(WrongPassphraseError):

@@ -143,6 +143,7 @@ def test_credential_process_cannot_prompt(plane_with, monkeypatch, tmp_path, pre
     assert file.read_text() == "True None 0\n"
 
 
+@pytest.mark.long
 def test_hanging_credential_process_is_ended_with_its_children(plane_with):
     plane = plane_with(process("sh", "-c", "tail -f /dev/null | cat"), read_s=1)
     with pytest.raises(ApproverError, match="TimeoutError"):

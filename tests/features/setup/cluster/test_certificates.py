@@ -211,6 +211,7 @@ def verdict(good, place, text):
     return None
 
 
+@pytest.mark.long
 @settings(max_examples=40)
 @given(st.sampled_from(GOOD), st.sampled_from(PLACES), st.data())
 def test_any_flipped_byte_causes_stop_or_certificate_error(good, place, data):

@@ -24,6 +24,7 @@ def team(tmp_path):
     return ChangeHarness(tmp_path)
 
 
+@pytest.mark.long
 def test_newcomer_who_replaces_the_deputy_is_linked_and_told_to_load_a_baseline(team):
     services = team.flow.services
     editor = PolicyEditor(services.roster_file, services.journal, services.clock)
@@ -40,6 +41,7 @@ def test_newcomer_who_replaces_the_deputy_is_linked_and_told_to_load_a_baseline(
     assert "Have user4 load earlier payment files" in str(stop.baseline_advice)
 
 
+@pytest.mark.long
 def test_policy_step_shows_the_command_and_reads_the_bare_signatures(team):
     team.set_policy(Policy(needed=2))
     (team.drive / "earlier.sig").write_bytes(key_of("user1").sign_sheet(b"an earlier step"))

@@ -178,7 +178,7 @@ def test_policy_request_is_reused_until_it_expires_and_counts_only_its_approvals
     team.set_policy(Policy(one_vote_a_person=True))
     runner = team.open(USER3_LEAVES)
     stop = team.until(is_stop_of_kind(ChangeStep.POLICY)).stop
-    assert replace(stop, operation=None) == ApprovalsStop(
+    assert replace(stop, operation=None, instructions={}) == ApprovalsStop(
         SetupStep.USERS, CRYPTO_USERS, (), SimpleTally(2, 2), stop.token, kind=ChangeStep.POLICY
     )
     assert str(stop.operation) == "Renew the approval policy"

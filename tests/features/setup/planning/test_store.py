@@ -158,6 +158,7 @@ def test_nothing_is_recovered_without_a_cluster(harness):
         assert recover_setup(saved, dependencies_of(harness)) is None
 
 
+@pytest.mark.long
 def test_draft_is_prefilled_from_a_cluster_that_another_computer_set_up(harness, tmp_path):
     harness.with_key()
     key = harness.flow().commands.find_key(login("user1"), CLUSTER_CONFIG.key.label)

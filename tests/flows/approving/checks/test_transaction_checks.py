@@ -270,6 +270,7 @@ def test_signing_an_ordinary_payload_with_a_key_used_for_transactions_is_a_stop(
     assert problems(approver.restart().open(path)).get("X14") == expected
 
 
+@pytest.mark.long
 def test_transaction_key_still_requires_a_sheet_after_many_approvals_for_other_keys(
     approver,
 ):

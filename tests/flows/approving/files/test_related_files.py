@@ -125,6 +125,7 @@ def test_findings_report_earlier_approvals_and_a_request_made_by_the_approver(ap
     assert marks(own)["S6"] == "note"
 
 
+@pytest.mark.long
 def test_large_payload_is_hashed_once_in_chunks_with_progress(approver):
     large = PAYLOAD.ljust(MAX_DRAWN_BYTES + 1)
     path = write_token(approver.drive, TOKEN, a_sheet(TOKEN, large), large)

@@ -109,6 +109,7 @@ def test_hidden_content_is_named_in_the_headline_but_not_in_the_journal(approver
     assert "content is not shown" in texts(opened, "S9", "note")
 
 
+@pytest.mark.long
 def test_payload_over_the_size_limit_is_reported(approver):
     opened = Request(b"a line\n" * (MAX_DRAWN_BYTES // 7 + 1), "log.txt").opened(approver)
     assert "16 MiB" in texts(opened, "S9", "note")

@@ -298,6 +298,7 @@ def test_approved_signature_verifies_with_independent_implementation(
         assert f"{verdicts['Q3']} {verdicts['Q4']}".startswith(marks)
 
 
+@pytest.mark.long
 def test_large_file_is_reread_for_ml_dsa_and_must_be_unchanged(coordinator, tmp_path):
     coordinator.make_key("new-key", KeyKind.ML_DSA_44)
     coordinator.log_in()

@@ -22,6 +22,7 @@ def terminal(keyless_stage):
     return key_manager
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("terminal")
 def test_reminder_leads_to_a_backup_and_then_disappears(keyless_stage):
     user = user_of(with_backups(keyless_stage))

@@ -29,6 +29,7 @@ def batch(approver):
     return approver
 
 
+@pytest.mark.long
 def test_batch_is_one_row_and_its_result_is_one_decision(batch):
     row = first_inbox_row(batch)
     assert (inbox_states(batch), row.name.text()) == (
@@ -56,6 +57,7 @@ def test_rejected_file_of_a_batch_has_its_own_row_with_the_reason(batch):
     assert "ann rejected this (unverified): Wrong account" in visible_text(batch.page.blank)
 
 
+@pytest.mark.long
 def test_clashing_files_name_each_other_in_the_batch_and_on_their_pages(approver):
     paths = [
         send_request(approver, name, as_csv(rows, ""))
@@ -71,6 +73,7 @@ def test_clashing_files_name_each_other_in_the_batch_and_on_their_pages(approver
     assert "as old.txt, or shares a payment" in visible_text(approver.page.review.clash)
 
 
+@pytest.mark.long
 def test_window_asks_for_attention_once_for_each_token_also_after_a_reply(batch):
     alerts = []
     batch.page.token_arrived.connect(lambda: alerts.append(True))

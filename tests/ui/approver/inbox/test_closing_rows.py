@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for what the inbox says before an approval is closed without a receipt."""
 
+import pytest
 from PySide6.QtWidgets import QMessageBox
 
 from approver_gui.journal import JournalEvent
@@ -32,6 +33,7 @@ def closing_question(approver):
     return texts[0]
 
 
+@pytest.mark.long
 def test_approval_without_a_receipt_is_listed_by_its_file_name(approver):
     approve(approver, OLD)
     approver.select_page(2)
@@ -41,6 +43,7 @@ def test_approval_without_a_receipt_is_listed_by_its_file_name(approver):
     assert rows.index(0, 3).data() == signed.facts["payload_name"]
 
 
+@pytest.mark.long
 def test_closing_a_payment_file_gives_no_advice_on_rejecting(approver):
     approve(approver, OLD)
     question = closing_question(approver)

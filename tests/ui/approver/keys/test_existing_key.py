@@ -36,6 +36,7 @@ def import_key(user: WindowUser) -> None:
     user.click("Import key")
 
 
+@pytest.mark.long
 def test_key_is_imported_from_the_welcome_page_in_four_clicks_and_a_file_choice(keyless_stage):
     effort = Effort()
     user = WindowUser(with_backups(keyless_stage), effort, by_keyboard=True)
@@ -95,6 +96,7 @@ def test_suggested_name_comes_from_the_file_name(keyless_stage, file, name):
     assert keyless_stage.dialog(ImportKeyDialog).name.text() == name
 
 
+@pytest.mark.long
 def test_wrong_file_is_explained_and_a_backup_or_smart_card_can_be_chosen(stage):
     user = user_of(with_backups(stage))
     stage.page.other_key_asked.emit()
@@ -109,6 +111,7 @@ def test_wrong_file_is_explained_and_a_backup_or_smart_card_can_be_chosen(stage)
     assert stage.dialogs(TaskDialog) == [stage.dialog(CardDialog)]
 
 
+@pytest.mark.long
 def test_welcome_page_opens_a_token(keyless_stage):
     user_of(keyless_stage.open_window()).click_and_choose(
         "Open a file", keyless_stage.write_file()
@@ -141,6 +144,7 @@ def test_start_page_combines_signatures_if_there_is_a_key(stage):
     assert stage.controller.combine.isVisible()
 
 
+@pytest.mark.long
 @pytest.mark.skipif(shutil.which("openssl") is None, reason="needs openssl")
 @pytest.mark.parametrize("cipher", ["aes256", "aria256"])
 def test_key_with_an_empty_passphrase_is_imported_or_gets_a_command(keyless_stage, cipher):

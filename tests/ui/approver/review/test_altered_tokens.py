@@ -62,6 +62,7 @@ def inbox_rows(stage):
     return stage.page.finder.inbox.rows
 
 
+@pytest.mark.long
 @each_alteration
 def test_altered_token_can_only_be_rejected_and_shows_no_data_or_sheet(approver, alter):
     token = key_token()
@@ -118,6 +119,7 @@ def test_sheet_that_names_the_forged_digest_is_not_shown(approver):
     assert approver.page.state.attached_sheet is None
 
 
+@pytest.mark.long
 @each_alteration
 def test_altered_token_for_an_accepted_request_is_not_a_confirmation(approver, alter):
     approver.open_files(send_request(approver, "notes"))
@@ -130,6 +132,7 @@ def test_altered_token_for_an_accepted_request_is_not_a_confirmation(approver, a
     assert "identical" not in visible_text(approver.page)
 
 
+@pytest.mark.long
 def test_altered_token_is_left_out_of_a_batch_of_confirmations(approver):
     for name in ("first", "second"):
         approver.open_files(send_request(approver, name))
@@ -141,6 +144,7 @@ def test_altered_token_is_left_out_of_a_batch_of_confirmations(approver):
     assert approver.page.batch.entries[1].opened.is_altered
 
 
+@pytest.mark.long
 def test_altered_registration_is_not_decoded_and_asks_for_no_key(keyless_stage):
     token = a_registration_token(data=approval_data(requester="mallory"))
     keyless_stage.open_window().open(

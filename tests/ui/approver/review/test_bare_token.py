@@ -37,6 +37,7 @@ def visible(top: QWidget) -> str:
 # --- The token's page ---
 
 
+@pytest.mark.long
 def test_first_screen_has_the_start_of_the_token_field_and_the_details_have_the_rest(approver):
     path, page = approver.open(a_token()).path, approver.page
     assert json.loads(path.read_bytes())["token"][:24] in visible(page).replace(" ", "")
@@ -47,6 +48,7 @@ def test_first_screen_has_the_start_of_the_token_field_and_the_details_have_the_
     assert [text for text in moved if text not in visible(page)] == []
 
 
+@pytest.mark.long
 def test_words_of_a_bare_token_are_only_in_the_technical_details(approver):
     token = a_token()
     words = " \u00b7 ".join(to_pgp_words(token.digest)[:2])
@@ -80,6 +82,7 @@ def test_phrase_keeps_the_chosen_value_until_the_token_changes(show):
     assert phrase.words[0] in visible(phrase)
 
 
+@pytest.mark.long
 def test_side_card_shows_token_start_on_one_line_and_its_links_in_full(keyless_stage):
     keyless_stage.open_window(size=(1100, 630)).open(a_token())
     card = keyless_stage.page.review.card
@@ -88,6 +91,7 @@ def test_side_card_shows_token_start_on_one_line_and_its_links_in_full(keyless_s
     assert card.contentsRect().contains(card.details.geometry())
 
 
+@pytest.mark.long
 def test_token_start_that_has_only_letters_fits_a_small_window(keyless_stage, qapp):
     tokens = (a_token(requester=f"user{number}") for number in range(10_000))
     token = next(token for token in tokens if token_start(token).isalpha())
@@ -97,6 +101,7 @@ def test_token_start_that_has_only_letters_fits_a_small_window(keyless_stage, qa
         assert layout_problems("token", keyless_stage.window) == []
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("token", "text"),
     [
@@ -112,6 +117,7 @@ def test_claim_that_does_not_repeat_the_signed_data_stays_on_the_first_screen(
     assert text in visible(approver.page)
 
 
+@pytest.mark.long
 def test_token_with_a_sheet_keeps_its_operation_id_and_key_profile(approver):
     send_request(approver, "march").unlink()  # leaves the payload
     approver.open_files(send_token(approver, "march"))
@@ -123,6 +129,7 @@ def test_token_with_a_sheet_keeps_its_operation_id_and_key_profile(approver):
     )
 
 
+@pytest.mark.long
 def test_existing_key_is_offered_and_the_token_can_be_signed_once_it_is_found(keyless_stage):
     opened = keyless_stage.open_window().open(a_token())
     bar = keyless_stage.page.review.bar
@@ -140,6 +147,7 @@ def test_existing_key_is_offered_and_the_token_can_be_signed_once_it_is_found(ke
     assert keyless_stage.approve().signed.decision.username == "user2"
 
 
+@pytest.mark.long
 def test_name_of_a_key_is_suggested_until_the_key_has_signed_as_a_user(approver):
     for suggested in ("user1", "ann"):
         approver.open(a_token(requester=f"for_{suggested}"), f"{suggested}.json")
@@ -167,6 +175,7 @@ def test_token_is_signed_with_two_clicks_and_at_most_330_words(approver):
 # --- The result ---
 
 
+@pytest.mark.long
 def test_result_names_the_file_and_the_requester_and_counts_down(approver):
     approver.open(a_token(), "token.json")
     approver.approve()
@@ -179,12 +188,14 @@ def test_result_names_the_file_and_the_requester_and_counts_down(approver):
     assert "expired" in visible(done.countdown)
 
 
+@pytest.mark.long
 def test_result_does_not_ask_the_requester_to_send_the_file_to_themselves(approver):
     approver.open(a_token(requester="user1"))
     approver.approve()
     assert approver.page.done.headline.text() == "Approval saved"
 
 
+@pytest.mark.long
 def test_entry_and_signature_file_have_the_own_signature_despite_a_false_entry(approver):
     token = a_token(approvals=[an_approval("user1")])
     approver.open(token)
@@ -203,6 +214,7 @@ def test_entry_and_signature_file_have_the_own_signature_despite_a_false_entry(a
     assert "user1.sig.b64 is saved in the folder" in visible_text(approver.page.message_bar)
 
 
+@pytest.mark.long
 def test_copy_equals_the_signed_file_and_never_replaces_a_file(approver):
     path = approver.open(a_token()).path
     saved, before = approver.approve(), path.read_bytes()
@@ -235,6 +247,7 @@ def test_qr_code_is_shown_on_request_or_at_once_for_a_scanned_token(approver):
     assert "reply_shown" in approver.event_names()
 
 
+@pytest.mark.long
 def test_result_with_a_sheet_names_both_files_and_what_the_entry_lacks(approver):
     approver.open_files(send_token(approver, "march"))
     saved, done = approver.approve("The payload follows by post"), approver.page.done
@@ -243,6 +256,7 @@ def test_result_with_a_sheet_names_both_files_and_what_the_entry_lacks(approver)
         assert text in visible(done)
 
 
+@pytest.mark.long
 def test_results_of_a_registration_and_a_request_have_no_entry(approver):
     approver.open(a_registration_token())
     saved, done = approver.approve(), approver.page.done
@@ -253,6 +267,7 @@ def test_results_of_a_registration_and_a_request_have_no_entry(approver):
     assert (done.manual.isVisible(), done.countdown.isVisible()) == (False, False)
 
 
+@pytest.mark.long
 def test_result_names_no_file_if_saving_failed(approver):
     approver.open(a_token())
     dialog = approver.ask_to_approve()
@@ -267,6 +282,7 @@ def test_result_names_no_file_if_saving_failed(approver):
 # --- Later days ---
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("requester", "has_other_warning"), [("cus", False), ("c-s", True)])
 def test_expired_token_advises_a_new_one(approver, requester, has_other_warning):
     approver.clock.move(minutes=15)
@@ -276,6 +292,7 @@ def test_expired_token_advises_a_new_one(approver, requester, has_other_warning)
     assert ("contact details" in text) == has_other_warning
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("is_signed", [False, True])
 def test_row_does_not_open_a_newer_file_of_the_same_name(approver, is_signed):
     page = approver.page
@@ -296,6 +313,7 @@ def test_row_does_not_open_a_newer_file_of_the_same_name(approver, is_signed):
     assert page.state.token.digest == newer.digest
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("is_signed", [False, True])
 @pytest.mark.parametrize("way", ["file", "folder", "row"])
 def test_todays_token_opens_under_yesterdays_name(approver, way, is_signed):
@@ -318,6 +336,7 @@ def test_todays_token_opens_under_yesterdays_name(approver, way, is_signed):
     assert page.state.token.digest == newer.digest
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("count", [1, 2])
 def test_result_page_has_one_done_button_whether_or_not_files_are_waiting(approver, count):
     tokens = [a_token(requester=f"user{number}") for number in range(count)]

@@ -1,10 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for the advice after an approval or a login token has been signed."""
 
+import pytest
+
 from tests.builders import a_login_token
 from tests.ui.findings import visible_text
 
 
+@pytest.mark.long
 def test_rejection_after_an_approval_says_that_it_stays_valid(approver):
     path = approver.write_file()
     approver.open_files(path)
@@ -17,6 +20,7 @@ def test_rejection_after_an_approval_says_that_it_stays_valid(approver):
     assert "does not cancel the earlier approval" in visible_text(approver.page.message_bar)
 
 
+@pytest.mark.long
 def test_signed_login_token_is_not_called_an_approval_or_sent_to_the_coordinator(approver):
     approver.open(a_login_token())
     approver.approve("I am logging in myself")

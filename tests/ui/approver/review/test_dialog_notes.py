@@ -31,6 +31,7 @@ def says(dialog, text):
 # --- The token's limit ---
 
 
+@pytest.mark.long
 def test_limit_is_stated_unless_the_signer_requested_the_token(approver):
     approver.open_files(write_token(approver.drive))
     dialog = approver.ask_to_approve()
@@ -41,12 +42,14 @@ def test_limit_is_stated_unless_the_signer_requested_the_token(approver):
     assert dialog.accessibleDescription().count(LIMIT) == visible_text(dialog).count(LIMIT) == 1
 
 
+@pytest.mark.long
 def test_limit_does_not_name_a_requester_whom_only_the_sheet_claims(approver):
     token = key_token(data=b"unknown layout")
     approver.open_files(write_token(approver.drive, token, a_sheet(token, requester="user1")))
     assert says(approver.ask_to_approve(), "you are trusting the requester")
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("kind", ["request", "bare", "admin"])
 def test_limit_is_not_stated_for_other_files(approver, kind):
     if kind == "request":
@@ -66,6 +69,7 @@ def test_limit_is_not_stated_for_other_files(approver, kind):
 # --- A key on a connected computer ---
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("kind", ["new", "import", "restore"])
 def test_key_dialog_mentions_the_network_only_while_it_is_connected(approver, kind):
     report_airgap(approver, Airgap(("wlan0",)))
@@ -77,6 +81,7 @@ def test_key_dialog_mentions_the_network_only_while_it_is_connected(approver, ki
         assert says(dialog, CONNECTED) == is_shown
 
 
+@pytest.mark.long
 def test_restore_of_records_mentions_the_network_only_with_a_key(stage, tmp_path):
     approver = with_backups(stage)
     report_airgap(approver, Airgap(("wlan0",)))
@@ -107,6 +112,7 @@ def move_keys_away(places, drive):
     return lambda: away.rename(drive)
 
 
+@pytest.mark.long
 @pytest.mark.linux_only("creating links needs a privilege on Windows")
 def test_window_names_the_missing_key_folder_until_its_drive_is_connected(stage, tmp_path):
     connect = move_keys_away(stage.places, tmp_path / "usb")

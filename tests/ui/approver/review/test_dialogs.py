@@ -136,6 +136,7 @@ def test_dialog_does_not_scroll_if_content_fits_screen(open_dialog, qtbot):
     qtbot.waitUntil(lambda: bar.maximum() == 0)
 
 
+@pytest.mark.long
 def test_passphrase_is_the_last_field_and_no_stored_field_has_the_focus(open_dialog, qtbot):
     """Users start typing the passphrase out of habit."""
     for token in (None, STOPPED, a_login_token(), a_registration_token()):
@@ -341,6 +342,7 @@ def test_token_that_expires_while_dialog_is_open_requires_reason(open_dialog, qt
 FIRMWARE = bytes(range(256))
 
 
+@pytest.mark.long
 def test_dialogs_identify_a_binary_file_by_its_hash(approver):
     approver.open_files(write_payload(approver.drive / "a", "app-1.0.bin", FIRMWARE))
     for ask in (approver.ask_to_approve, approver.ask_to_reject):
@@ -355,6 +357,7 @@ def test_dialogs_identify_a_binary_file_by_its_hash(approver):
     assert approver.ask_to_approve().checksum is None
 
 
+@pytest.mark.long
 def test_mismatch_is_stated_once_and_a_match_replaces_the_tick(approver):
     approver.open_files(write_payload(approver.drive / "a", "app-1.0.bin", FIRMWARE))
     dialog = approver.ask_to_approve()
@@ -378,6 +381,7 @@ def test_mismatch_is_stated_once_and_a_match_replaces_the_tick(approver):
 # --- Output path ---
 
 
+@pytest.mark.long
 def test_output_path_is_relative_to_original_folder_and_can_be_chosen(open_dialog, stage):
     for typed, place in (
         ("  ", None),
@@ -411,6 +415,7 @@ def test_offer_to_reject_without_signing_says_who_tells_the_coordinator(show, st
     assert "you must tell them yourself" in visible_text(dialog)
 
 
+@pytest.mark.long
 def test_rejection_requires_meaningful_reason(show, open_dialog):
     reasons: list[str] = []
     dialog = show(RejectDialog(opened(), lambda _dialog, why: reasons.append(why), None))
@@ -500,6 +505,7 @@ def both_keys(stage):
     return stage.store.key_infos()
 
 
+@pytest.mark.long
 def test_user_name_field_accepts_only_valid_hsm_user_names(open_dialog, both_keys):
     username = open_dialog(keys=OwnKeys(both_keys, Settings())).username
     username.clear()

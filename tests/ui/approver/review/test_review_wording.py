@@ -103,6 +103,7 @@ def test_bytes_and_digest_are_described_for_each_kind_of_token(show, token, text
     assert ("bytes 2\u20133" in visible_text(view)) is has_bytes
 
 
+@pytest.mark.long
 def test_new_words_are_explained_only_for_a_token_that_follows_a_review(show, harness):
     assert review(show, harness, open_token(harness)).card.words.note.isHidden()
     request = harness.flow.open(send_request(harness))
@@ -162,6 +163,7 @@ def approve_token(harness) -> None:
     harness.flow.approve(open_token(harness), USER1, secret(), keep_unlocked=False)
 
 
+@pytest.mark.long
 def test_service_code_and_confirmed_keys_reference_are_only_in_the_details(show, harness):
     card = visible_text(review(show, harness, open_token(harness)).card)
     assert ("0x220d" in card, "code 5" in card) == (True, False)
@@ -174,6 +176,7 @@ def test_service_code_and_confirmed_keys_reference_are_only_in_the_details(show,
     assert "0x220d" in visible_text(view.statements)
 
 
+@pytest.mark.long
 def test_decoded_values_are_complete_if_the_sheet_contradicts_the_token(show, harness):
     approve_token(harness)
     opened = open_token(harness, key=SheetKey("0x2210", "release-key"))
@@ -182,6 +185,7 @@ def test_decoded_values_are_complete_if_the_sheet_contradicts_the_token(show, ha
     assert "0x220d" in decoded
 
 
+@pytest.mark.long
 def test_reference_stays_visible_if_another_key_had_the_same_label(show, harness):
     approve_token(harness)
     data = a_record(service_code=5, key_handle=0x2210, requester="user9")

@@ -144,6 +144,7 @@ def test_banner_lists_several_findings_with_their_ids(view):
     assert sorted(shown) == sorted(finding.check_id for finding in concerns)
 
 
+@pytest.mark.long
 def test_requester_and_time_are_shown_if_known(view):
     two = a_record(requester="user1") + a_record(requester="user2")
     for data, asked in (
@@ -395,6 +396,7 @@ def test_every_forged_request_shows_a_finding_and_relabels_the_approve_button(st
     assert hidden == []
 
 
+@pytest.mark.long
 def test_review_area_keeps_half_of_small_screen_at_double_font_size(stage, qapp):
     with scaled_font(qapp, 2):
         stage.open_window(size=(1024, 600)).open(key_token())
@@ -405,6 +407,7 @@ def test_review_area_keeps_half_of_small_screen_at_double_font_size(stage, qapp)
 # --- Operation sheet and payload ---
 
 
+@pytest.mark.long
 def test_operation_is_shown_and_one_approval_signs_token_and_sheet(approver):
     write_token(approver.drive)
     names = (SALARIES, "request.sheet.json", "request.token.json")
@@ -429,6 +432,7 @@ def test_operation_is_shown_and_one_approval_signs_token_and_sheet(approver):
     assert "saved in the folder" in approver.page.done.what.text()
 
 
+@pytest.mark.long
 def test_swapped_payload_is_reported_in_banner_and_not_previewed(approver):
     write_token(approver.drive)
     (approver.drive / SALARIES).write_bytes(PAYLOAD.replace(b"2", b"9"))
@@ -438,6 +442,7 @@ def test_swapped_payload_is_reported_in_banner_and_not_previewed(approver):
     assert approver.page.review.content.findChildren(QTableView) == []
 
 
+@pytest.mark.long
 def test_review_warns_and_shows_no_operation_if_the_token_has_no_sheet(approver):
     approver.open(key_token())
     view = approver.page.review
@@ -481,6 +486,7 @@ def harness(tmp_path) -> ApproverHarness:
     return ApproverHarness(tmp_path / "other")
 
 
+@pytest.mark.long
 def test_request_has_no_countdown_and_is_accepted_instead_of_approved(view, harness):
     view.show_opened(harness.flow.open(send_request(harness)), harness.store.key_infos(), NOW)
     assert "No time limit yet.\nOpen for review until 2026-03-21" in visible_text(view.bar)
@@ -488,6 +494,7 @@ def test_request_has_no_countdown_and_is_accepted_instead_of_approved(view, harn
     assert not view.card.decoded.isVisible()
 
 
+@pytest.mark.long
 def test_banner_title_reports_that_the_token_differs_from_the_reviewed_request(view, harness):
     accept_request(harness)
     view.show_opened(open_token(harness, requester="user8"), (), harness.clock())
@@ -496,6 +503,7 @@ def test_banner_title_reports_that_the_token_differs_from_the_reviewed_request(v
     assert view.warning.different.isVisible()
 
 
+@pytest.mark.long
 def test_row_warnings_count_as_accepted_only_when_every_row_is_ticked(view, harness):
     first = payments(SUPPLIERS[:2])
     accept_request(harness, first)

@@ -14,6 +14,7 @@ def miscopied(code: str, at: int) -> str:
     return code[:at] + ("8" if code[at] == "7" else "7") + code[at + 1 :]
 
 
+@pytest.mark.long
 def test_code_with_one_wrong_character_in_any_group_is_refused(stage):
     stage.drives.append(stage.drive)
     user = user_of(with_backups(stage))
@@ -31,6 +32,7 @@ def test_code_with_one_wrong_character_in_any_group_is_refused(stage):
     assert user.controls(QAbstractButton, "Back up now")
 
 
+@pytest.mark.long
 def test_code_is_hidden_while_it_is_typed_and_can_be_shown_again(stage):
     user = user_of(with_backups(stage))
     user.choose_from_menu("Back up")

@@ -73,6 +73,7 @@ def menu_of(view) -> set[str]:
     return {it.text().split(" (")[0] for it in actions if it.isVisible() and it.text()}
 
 
+@pytest.mark.long
 def test_each_step_of_an_honest_ceremony_is_short_and_has_one_main_button(stage):
     page = request_archive(stage)
     assert_calm(page, "Copy to stick", most_words=70)
@@ -91,6 +92,7 @@ def test_each_step_of_an_honest_ceremony_is_short_and_has_one_main_button(stage)
     assert page.outcome.verification.isVisible()
 
 
+@pytest.mark.long
 def test_form_explains_the_choice_between_a_review_and_a_token(logged_in_ui):
     window = ChosenFileWindow(logged_in_ui)
     window.choose()
@@ -101,6 +103,7 @@ def test_form_explains_the_choice_between_a_review_and_a_token(logged_in_ui):
     assert "ten minutes" not in window.text
 
 
+@pytest.mark.long
 def test_rare_actions_are_in_the_menu(stage):
     page = request_archive(stage)
     viewing = {"View content", "Activity log", "Technical details"}
@@ -115,6 +118,7 @@ def test_rare_actions_are_in_the_menu(stage):
     assert menu_of(page.outcome) == viewing | saving | evidence | others
 
 
+@pytest.mark.long
 def test_start_of_token_is_not_offered_if_sheets_are_required(coordinator_ui):
     stage = coordinator_ui
     roster = a_roster()
@@ -126,6 +130,7 @@ def test_start_of_token_is_not_offered_if_sheets_are_required(coordinator_ui):
     assert not phrase.other.isVisible()
 
 
+@pytest.mark.long
 def test_buttons_of_a_question_have_no_icons(stage):
     has_icons = []
 

@@ -60,6 +60,7 @@ def test_signature_counts_for_its_key_whatever_the_file_name(collecting_ui, form
     assert added.texts("sha256") == (sha256(data).hexdigest(),)
 
 
+@pytest.mark.long
 def test_pasted_signature_counts(collecting_ui):
     QGuiApplication.clipboard().setText(
         b64encode(token_signature("user2", collecting_ui.ceremony)).decode()
@@ -69,6 +70,7 @@ def test_pasted_signature_counts(collecting_ui):
     assert approvers(collecting_ui.ceremony) == ["user2"]
 
 
+@pytest.mark.long
 def test_wrong_signatures_are_explained_and_not_counted(collecting_ui):
     good = token_signature("user2", collecting_ui.ceremony)
     collecting_ui.add(("a.json", json_entry(good, name="user3")))

@@ -22,6 +22,7 @@ def stage(recognising_ui):
     return recognising_ui
 
 
+@pytest.mark.long
 def test_each_people_dialog_explains_which_input_is_missing(stage):
     page, shown = stage.controller.team, ShownWindows()
     member = next(
@@ -45,6 +46,7 @@ def test_each_people_dialog_explains_which_input_is_missing(stage):
         stage.application().removeEventFilter(shown)
 
 
+@pytest.mark.long
 def test_keys_dialog_shows_each_fingerprint_as_words_and_hex(stage):
     names = ("user2", "user3")
     files = [(f"{name}.pub", public_pem(name)) for name in names]
