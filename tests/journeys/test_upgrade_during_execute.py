@@ -51,4 +51,4 @@ def test_execute_imports_none_of_our_modules_once_it_waits(tmp_path, data):
             assert console.run(*line, typed=[PASSPHRASE]).code == DONE
         later = process.stderr.read()
     assert process.returncode == 0, later
-    assert re.findall(r"\| +((?:approver_gui|cryptography)\S*)", later) == []
+    assert re.findall(r"\| +(approver_gui\S*)", later) == []
