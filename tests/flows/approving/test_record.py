@@ -198,7 +198,7 @@ def test_rejection_after_an_approval_keeps_references_but_trusts_payees_only_wit
         approver, payments([(*ZED, "Invoice 4711 reminder")]), key=SHEET_KEY
     )
     assert "with this reference is already in your history" in found
-    assert ("new payee" in found) is not has_receipt
+    assert ("no file that still counts as approved" in found) is not has_receipt
 
 
 # --- Accepted warnings ---

@@ -132,6 +132,8 @@ def test_batch_needs_the_passphrase_once_to_accept_and_once_to_confirm(approver)
     assert page.done.headline.text() == "2 operations accepted"
     codes = [content_of(reply.code) for reply in page.done.replies]
     assert [bool(code.answer) for code in codes] == [True, True, False]
+    assert page.done.subject.text() == "2 files: a.txt, c.txt"
+    page.done.show_code.click()
     page.done.next_reply.click()
     assert page.done.subject.text() == "c.txt"
     assert len(list(approver.drive.glob("*.user1.signed.request.json"))) == 2
@@ -161,7 +163,7 @@ def test_batch_that_cannot_be_saved_is_kept_and_saved_in_another_folder(approver
 def test_requests_that_expire_before_signing_are_named_and_not_signed(approver):
     approver.click(_accept_two_and_let_the_first_expire(approver).primary)
     assert "Not signed: a.request.json" in visible_text(approver.page.message_bar)
-    assert approver.outcomes() == ["accepted", "waiting"]
+    assert approver.outcomes() == ["accepted", "expired"]
     assert approver.dialogs(SignBatchDialog) == []
 
 

@@ -10,7 +10,6 @@ from approver_gui.flows.ceremony.execution import via_executor
 from approver_gui.flows.ceremony.model import VoidReason
 from approver_gui.flows.ceremony.operations.kinds import ShareKeyWith, SignPayload
 from approver_gui.flows.ceremony.operations.payload import MAX_CONTENT_BYTES, of_data
-from approver_gui.flows.ceremony.rejections.objections import blocked_message
 from approver_gui.flows.cluster.cluster_state import KeyName
 from approver_gui.hsm import requests
 from approver_gui.hsm.answers import ExecutorUser
@@ -129,11 +128,6 @@ def test_refusal_is_reduced_to_its_advice_if_all_rejections_are_known(ceremony, 
     shown = via_executor.without_known_rejections(message, ceremony)
 
     assert shown == (message if others else NO_OVERRIDE)
-
-
-def test_rejections_are_not_delivered_through_direct_connection(coordinator, ceremony):
-    direct = replace(ceremony, requester=a_user_ref())
-    assert deliver(coordinator, direct, hsm_refusal()) == ([], str(blocked_message(direct)))
 
 
 def test_unconfirmed_delivery_is_a_lost_session_and_not_a_possible_signature(

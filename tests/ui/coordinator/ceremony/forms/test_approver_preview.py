@@ -24,7 +24,9 @@ def test_preview_shows_payload_warnings_before_sending(operation_ui):
     operation_ui.open_files(b'{"pay": 1}', "pay.json")
     assert not preview.status.isVisible()
     operation_ui.open_files(b"name,iban,amount\nAlba,DE89370400440532013000,19.00\n", "pay.csv")
-    assert preview.status.message_label.text().startswith("Not yet compared with earlier")
+    assert preview.status.message_label.text().startswith("Not yet compared with earlier"), (
+        visible_text(preview)
+    )
 
 
 def test_preview_says_what_approvers_need_for_a_large_file(operation_ui):
