@@ -274,13 +274,20 @@ def write_private_file(path: Path, data: bytes) -> None:
 def write_and_record(
     path: Path, data: bytes, journal: Journal, event: JournalEvent, **facts: Fact
 ) -> None:
-    """Write a new file, or reuse an identical one, and record its SHA-256 in the journal.
+    """Write a new file and record its SHA-256 in the journal.
 
     The file is kept even if the journal cannot be written.
     """
-    if not contains(path, data):
-        write_file(path, data)
+    write_file(path, data)
     record_saved(path, data, journal, event, **facts)
+
+
+def write_or_reuse(
+    path: Path, data: bytes, journal: Journal, event: JournalEvent, **facts: Fact
+) -> None:
+    """Like :func:`write_and_record`, but accept an identical file from an earlier try."""
+    save = record_saved if contains(path, data) else write_and_record
+    save(path, data, journal, event, **facts)
 
 
 def contains(path: Path, data: bytes) -> bool:

@@ -14,7 +14,7 @@ from approver_gui.flows.receipts.receipt_file import (
     dump,
     with_rejections,
 )
-from approver_gui.flows.user_files import name_for, write_and_record
+from approver_gui.flows.user_files import name_for, write_and_record, write_or_reuse
 from approver_gui.journal import Journal, JournalEvent
 from approver_gui.tokens.approval_count import merged
 
@@ -74,7 +74,7 @@ def save_receipt_next_to(
     """Write receipt data next to a file and return its path, like :func:`save_next_to`."""
     stem = payload_name(file.name) or file.name
     path = name_for(file.parent, stem, ENDING, receipt)
-    write_and_record(path, receipt, journal, JournalEvent.RECEIPT_SAVED, ceremony=ceremony_id)
+    write_or_reuse(path, receipt, journal, JournalEvent.RECEIPT_SAVED, ceremony=ceremony_id)
     return path
 
 

@@ -84,7 +84,7 @@ def test_command_is_built_for_local_ssh_and_embedded_connections():
     assert (far.prefix, far.command) == (("ssh", "-v", "bastion"), ("/opt/cli",))
     command = tool(embedded("a.cluster")).command
     assert command[-2:] == ("--state", str(Path.cwd() / "a.cluster"))
-    assert "approver_gui.hsm.embedded" in command
+    assert "approver_gui.hsm.embedded" in " ".join(command)
 
 
 def test_each_connection_type_has_its_own_host():

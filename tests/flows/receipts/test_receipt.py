@@ -103,11 +103,12 @@ def test_unsupported_mechanism_and_hash_combination_is_a_stop(mechanism):
 
 def test_receipt_is_saved_next_to_signature_under_unused_name_and_journalled(tmp_path):
     journal = Journal(tmp_path / "journal.jsonl", Clock())
-    for name in ("pay.json.receipt.json", "pay.json-2.receipt.json"):
-        path = save_receipt_next_to(
-            SAMPLE_RECEIPT_FILE, tmp_path / "pay.json.sig", journal, "ab12"
-        )
-        assert (path, path.read_bytes()) == (tmp_path / name, SAMPLE_RECEIPT_FILE)
+    for name, data in (
+        ("pay.json.receipt.json", b"{}"),
+        ("pay.json-2.receipt.json", SAMPLE_RECEIPT_FILE),
+    ):
+        path = save_receipt_next_to(data, tmp_path / "pay.json.sig", journal, "ab12")
+        assert (path, path.read_bytes()) == (tmp_path / name, data)
         (noted,) = journal.find("receipt_saved", file=str(path))
         assert noted.facts["ceremony"] == "ab12"
 

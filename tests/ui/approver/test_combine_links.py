@@ -292,6 +292,7 @@ def test_image_of_a_rejection_on_the_signed_page_is_named_like_one(approver):
     approver.open(NEXT_TOKEN, "next.json")
     approver.approve()
     view = approver.page.done
+    view.show_code.click()
     assert view.code.file_stem == "answer"
 
     view.next_reply.click()

@@ -294,7 +294,7 @@ def test_finding_in_the_banner_opens_its_check(approver):
     approver.tick(hours=2)
     approver.open(a_service_token())
     banner = approver.page.findChild(WarningBanner)
-    [link] = [b for b in banner.findChildren(QPushButton) if b.text() == "Help: T6"]
+    [link] = [b for b in banner.findChildren(QPushButton) if b.toolTip() == "Explain check T6"]
     QTest.keyClick(link, Qt.Key.Key_Return)
     assert _shows(approver.dialog(HelpWindow), "T6")
 

@@ -65,8 +65,8 @@ def test_changed_account_is_followed_by_its_explanation_and_instruction(approver
 def test_each_check_is_linked_once(approver):
     open_changed_account(approver)
     links = approver.page.review.warning.findChildren(QPushButton)
-    texts = [link.text() for link in links if link.isVisible()]
-    assert [text for text in texts if "S10" in text] == ["Help: S10"]
+    texts = [(link.text(), link.toolTip()) for link in links if link.isVisible()]
+    assert [it for it in texts if "S10" in it[1]] == [("Help", "Explain check S10")]
 
 
 def test_colleagues_rejection_has_its_own_panel(approver):

@@ -123,7 +123,7 @@ def test_view_describes_only_the_shown_token_whichever_was_prepared(view, prepar
     assert [name for name in files if name in visible_text(view)] == [shown]
 
 
-def test_banner_lists_several_findings_with_their_ids(view):
+def test_banner_lists_several_findings_with_links_to_their_checks(view):
     old = ISSUED_AT - timedelta(hours=3)
     twice = [an_approval("user1"), an_approval("user1", signature=a_signature("again"))]
     token = a_service_token(
@@ -140,7 +140,9 @@ def test_banner_lists_several_findings_with_their_ids(view):
     assert "name a b" in warning_text
     links = view.warning.findChildren(QPushButton)
     concerns = with_verdict(opened(token).findings, Verdict.DOUBT)
-    shown = (link.text().removeprefix("Help: ") for link in links if link.isVisible())
+    shown = (
+        link.toolTip().removeprefix("Explain check ") for link in links if link.isVisible()
+    )
     assert sorted(shown) == sorted(finding.check_id for finding in concerns)
 
 

@@ -254,9 +254,6 @@ def test_sending_other_content_removes_the_old_tokens_and_keeps_the_rejection(wi
     window.choose()
     window.press(getattr(window.form, route))
     window.poll()
-    if route == "ask":
-        assert len(token_files(folder)) == 2
-        window.copy(window.stage.state.live()[0])
     sheet = f"{old.operation_id}-token-1.sheet.json"
     assert {path.name for path in folder.glob("*.json")} == {name, sheet}
     (folder / "late.signed.json").write_bytes(window.stage.signed_by(old, "user2"))

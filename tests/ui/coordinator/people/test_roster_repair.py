@@ -7,6 +7,7 @@ import pytest
 from PySide6.QtWidgets import QCheckBox
 
 from approver_gui.errors import ApproverError
+from approver_gui.features.setup.ui.people_changes import PeopleChanges
 from approver_gui.features.setup.ui.people_form import PeopleChangeDialog
 from approver_gui.flows.cluster.cluster_identity import cluster_of
 from approver_gui.journal import JournalEvent
@@ -80,7 +81,9 @@ def test_policy_change_offers_to_omit_a_deleted_user(stage):
 
 
 def test_change_of_people_must_also_remove_a_deleted_user(stage):
-    stage.press(page_with(stage, with_policy(stage, Policy(needed=2), LEAVER)).add)
+    page = page_with(stage, with_policy(stage, Policy(needed=2), LEAVER))
+    PeopleChanges(page)
+    stage.press(page.add)
     dialog = stage.dialog(PeopleChangeDialog)
     dialog.name.setText("user5")
     assert "Import a newer roster" in dialog.missing_input()
