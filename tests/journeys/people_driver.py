@@ -51,7 +51,7 @@ class PeopleJourney(SetupJourney):
         user.click_and_choose("Choose files", path)
         user.select("Key", "payments-key")  # It has another purpose.
         user.click("Request token")
-        user.click(f"Copy to {self.tokens.name}")
+        user.read("is saved in")
         for name in ("alex", "dana"):
             self._approve(name)
         user.click("Sign with payments-key")

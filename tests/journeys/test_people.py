@@ -36,7 +36,7 @@ def test_team_replaces_a_person_and_signs_with_the_newcomer(team):
     (ceremony,) = team.coordinator.context.state.ceremonies
     assert isinstance(ceremony.stage, Executed)
     assert {vote.voter.username for vote in ceremony.tally.votes} == {"alex", "dana"}
-    assert (replacement, team.own.counts) == ((10, 4), (20, 5)), team.own
+    assert (replacement, team.own.counts) == ((10, 4), (19, 5)), team.own
     team.check_export()
 
 

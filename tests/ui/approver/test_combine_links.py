@@ -286,20 +286,6 @@ def test_new_token_stays_in_combine_without_a_key(keyless_stage):
     assert not custodian.page.review.isVisible()
 
 
-def test_image_of_a_rejection_on_the_signed_page_is_named_like_one(approver):
-    approver.open(BARE_TOKEN, "token.json")
-    reject_with_signature(approver)
-    approver.open(NEXT_TOKEN, "next.json")
-    approver.approve()
-    view = approver.page.done
-    view.show_code.click()
-    assert view.code.file_stem == "answer"
-
-    view.next_reply.click()
-
-    assert view.code.file_stem == "token.rejected"
-
-
 def decide_and_combine(custodian, token, name, *, approves=True):
     stage = custodian.stage
     stage.controller.at_tokens()

@@ -136,6 +136,8 @@ def test_batch_needs_the_passphrase_once_to_accept_and_once_to_confirm(approver)
     page.done.show_code.click()
     page.done.next_reply.click()
     assert page.done.subject.text() == "c.txt"
+    page.done.next_reply.click()
+    assert page.done.code.file_stem.endswith(".rejected")
     assert len(list(approver.drive.glob("*.user1.signed.request.json"))) == 2
     for name in "ac":
         send_token(approver, name)

@@ -53,10 +53,11 @@ def test_changed_account_is_followed_by_its_explanation_and_instruction(approver
     open_changed_account(approver)
     add_findings(approver, EARLIER, HARMLESS)
     banner = approver.page.review.warning
-    title, text, instruction, *further = visible_text(banner).splitlines()
+    title, text, *further = visible_text(banner).splitlines()
     assert title == "Account changed: Person 4"
     assert "Person 4" in text
-    assert instruction.startswith("Verify each row")
+    assert visible_text(banner).lower().count("verify") == 1
+    assert "Do not rely on the coordinator." in text
     assert str(HARMLESS.words) in further
     assert further[-1].startswith("Flagged payees")
     assert str(EARLIER.words) in visible_text(banner.notes)
@@ -201,12 +202,10 @@ def test_advice_is_on_the_screen_at_double_text_size(request, qapp, language, fi
         for size in ((1024, 600), (1366, 768), (1024, 1100), (1920, 1080)):
             window.resize(*size)
             approver.settle()
-            labels = approver.page.review.findChildren(Label)
-            (label,) = (
-                label
-                for label in labels
-                if label.isVisible() and tr(advice) in label.text().replace("\u200b", "")
-            )
+            labels = [it for it in approver.page.review.findChildren(Label) if it.isVisible()]
+            advising = [it for it in labels if tr(advice) in it.text().replace("\u200b", "")]
+            # If there is room for the whole warning, it says how to verify the account.
+            (label,) = advising or [approver.page.review.warning.message_label]
             assert (window.width(), window.height()) == size
             assert label.visibleRegion().boundingRect() == label.rect(), size
             assert label.height() >= label.heightForWidth(label.width()), size

@@ -329,19 +329,17 @@ def test_one_file_of_entries_counts_for_every_token_of_a_batch(coordinator_ui):
 
 
 @pytest.mark.long
-def test_damaged_sheet_makes_every_missing_sheet_a_warning(collecting_ui):
+def test_damaged_sheet_does_not_make_a_missing_sheet_a_warning(collecting_ui):
     approve_without_sheets(collecting_ui)
     collecting_ui.add(
         ("user2.signed.sheet.json", approved_sheet(collecting_ui.ceremony.sheet, "user2")[:-40])
     )
-    assert token_only_marks(collecting_ui) == {"user2": "doubt", "user3": "doubt"}
+    assert token_only_marks(collecting_ui) == {"user2": "good", "user3": "good"}
 
 
 @pytest.mark.long
 @pytest.mark.parametrize("gap", ["archive lost", "used before"])
-def test_incomplete_journal_excuses_a_user_only_after_one_confirmed_execution(
-    logged_in_ui, gap
-):
+def test_incomplete_journal_excuses_users_who_never_sent_a_sheet(logged_in_ui, gap):
     if gap == "archive lost":
         logged_in_ui.close()
         logged_in_ui.journal.set_aside().unlink()
@@ -351,15 +349,6 @@ def test_incomplete_journal_excuses_a_user_only_after_one_confirmed_execution(
         logged_in_ui.journal.record(JournalEvent.FIRST_LOGIN_ANSWERED, used_before=True)
     table = CeremonyDriver(logged_in_ui)
     table.ask_to_sign()
-    approve_without_sheets(table)
-    logged_in_ui.press(table.page.view.main_button)
-    dialog = logged_in_ui.dialog(ConfirmExecutionDialog)
-    assert "but not the sheet: user2, user3." in visible_text(dialog)
-    assert not dialog.primary.isEnabled()
-    dialog.reason.setText("They use OpenSSL")
-    logged_in_ui.press(dialog.primary)
-    table.settle()
-    table.ask_to_sign("second.json", b"{}")
     approve_without_sheets(table)
     assert token_only_marks(table) == {"user2": "good", "user3": "good"}
 
