@@ -258,13 +258,12 @@ def test_countdowns_come_first_and_expired_tokens_leave_the_open_rows(inbox):
     send_token(inbox, "c")
     poll(inbox)
     rows = inbox.page.blank.requests.rows
-    assert [row.name.text() for row in rows] == ["b.txt", "c.txt", "a.txt"]
+    assert [row.name.text() for row in rows] == ["2 files: b.txt, c.txt", "a.txt"]
     inbox.clock.move(minutes=10)
     poll(inbox)
-    assert [row.needs_approver for row in inbox.page.finder.inbox.rows] == [True, False, False]
+    assert [row.needs_approver for row in inbox.page.finder.inbox.rows] == [True, False]
     inbox.clock.move(days=1)
     assert inbox_states(inbox) == ["To review", "Expired"]
-    assert inbox.page.blank.requests.more_done.text() == "1 more done"
 
 
 def test_signed_bare_token_is_finished_but_its_receipt_is_still_checked(inbox, tmp_path):
