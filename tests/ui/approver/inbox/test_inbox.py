@@ -261,7 +261,7 @@ def test_countdowns_come_first_and_expired_tokens_leave_the_open_rows(inbox):
     assert [row.name.text() for row in rows] == ["2 files: b.txt, c.txt", "a.txt"]
     inbox.clock.move(minutes=10)
     poll(inbox)
-    assert [row.needs_approver for row in inbox.page.finder.inbox.rows] == [True, False]
+    assert [row.needs_approver for row in inbox.page.finder.inbox.rows] == [True, False, False]
     inbox.clock.move(days=1)
     assert inbox_states(inbox) == ["To review", "Expired"]
 
