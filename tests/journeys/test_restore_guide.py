@@ -21,7 +21,7 @@ from approver_gui.ui.help.window import HelpWindow
 from tests.cli.codes import DONE
 from tests.flows.cluster_harness import fail_before
 from tests.journeys.restored_executor import EXECUTOR_RULE
-from tests.journeys.restored_site import NEW, OLD, TEAM, RestoredSite
+from tests.journeys.restored_site import NEW, OLD, TEAM, RestoredSite, stored_site
 from tests.journeys.restored_window import (
     RestoreGuideUser,
     assert_only_present_team_signs,
@@ -65,7 +65,7 @@ def changed_team(site):
 
 @pytest.fixture
 def site(tmp_path) -> RestoredSite:
-    site = changed_team(RestoredSite(tmp_path / "site"))
+    site = stored_site(tmp_path, changed_team)
     site.restore()
     return site
 
@@ -200,7 +200,7 @@ def test_typo_is_corrected_and_the_warnings_stay(open_window, site):
 
 
 def test_drill_has_a_way_back_to_the_original(open_window, tmp_path):
-    site = changed_team(RestoredSite(tmp_path / "site"))
+    site = stored_site(tmp_path, changed_team)
     original = shutil.copy(site.state, tmp_path / "original")
     site.restore()
     user = open_window(site)
@@ -229,7 +229,7 @@ def test_plan_follows_an_id_that_a_command_has_confirmed(open_window, site):
 
 
 def test_id_that_was_confirmed_too_early_leads_to_the_command(open_window, tmp_path):
-    site = changed_team(RestoredSite(tmp_path / "site"))
+    site = stored_site(tmp_path, changed_team)
     user = open_window(site)
     user.change_id()
     site.restore()
@@ -237,17 +237,16 @@ def test_id_that_was_confirmed_too_early_leads_to_the_command(open_window, tmp_p
     user.click("It was restored from a backup")
     user.enter_id()
     user.read("configure the host and run")
-    command = re.search(
-        r"setup --plan \S+ (--new-hsms --same-cluster \S+)",
-        user.front.findChild(QPlainTextEdit).toPlainText(),
-    )
+    boxes = user.front.findChildren(QPlainTextEdit)  # only for a long path
+    text = " ".join((user.text, *(box.toPlainText() for box in boxes)))
+    command = re.search(r"setup --plan \S+ (--new-hsms --same-cluster \S+)", text)
     options = command[1].split()
     assert "user4 was deleted" in site.finish(*options).out
 
 
 @pytest.mark.parametrize("is_trial", [False, True])
 def test_cluster_that_was_recorded_as_separate_can_be_joined(open_window, tmp_path, is_trial):
-    site = changed_team(RestoredSite(tmp_path / "site"))
+    site = stored_site(tmp_path, changed_team)
     site.log_in()
     site.restore()
     user = open_window(site)

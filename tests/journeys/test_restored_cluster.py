@@ -23,7 +23,15 @@ from approver_gui.signing.messages import Secret
 from tests.cli.codes import DONE, REFUSED, TOO_FEW
 from tests.cli.setup_site import PASSWORD, now
 from tests.hsm.embedded.owned import owned_cluster
-from tests.journeys.restored_site import NEW, OLD, TEAM, RestoredSite, is_quiet, warnings
+from tests.journeys.restored_site import (
+    NEW,
+    OLD,
+    TEAM,
+    RestoredSite,
+    is_quiet,
+    stored_site,
+    warnings,
+)
 
 pytestmark = [pytest.mark.linux_only("coordinators need Linux"), pytest.mark.long]
 
@@ -50,8 +58,8 @@ def logins(site) -> list[str]:
 # --- What a restore brings back ---
 
 
-def test_messages_lead_to_a_cluster_without_the_leaver_and_the_old_key(site):
-    site.change_team()
+def test_messages_lead_to_a_cluster_without_the_leaver_and_the_old_key(tmp_path):
+    site = stored_site(tmp_path, RestoredSite.change_team)
     roster = site.recorded().roster_file.load()
     site.restore()
     assert site.accepts(user4="user4", user3="user3")
@@ -76,8 +84,8 @@ def test_messages_lead_to_a_cluster_without_the_leaver_and_the_old_key(site):
     assert site.recorded().roster_file.load().steps == roster.steps
 
 
-def test_confirming_the_key_and_keeping_the_user_end_the_warnings(site):
-    site.change_team()
+def test_confirming_the_key_and_keeping_the_user_end_the_warnings(tmp_path):
+    site = stored_site(tmp_path, RestoredSite.change_team)
     site.restore()
     assert site.log_in("--new-hsms").code == DONE  # The HSMs are confirmed before the ID.
     first = site.finish(*SAME)
@@ -90,8 +98,8 @@ def test_confirming_the_key_and_keeping_the_user_end_the_warnings(site):
     assert is_quiet(site.apply(*TEAM, "user4"))
 
 
-def test_second_restore_raises_the_answered_warnings_again(site):
-    site.change_team()
+def test_second_restore_raises_the_answered_warnings_again(tmp_path):
+    site = stored_site(tmp_path, RestoredSite.change_team)
     site.restore(top=LEAVING)
     site.finish(*SAME, "--confirm-key", "user3")
     site.restore()
@@ -103,8 +111,8 @@ def test_second_restore_raises_the_answered_warnings_again(site):
     assert "--register-again user3" in ended.err
 
 
-def test_team_that_changed_nothing_needs_one_login(site):
-    site.apply()
+def test_team_that_changed_nothing_needs_one_login(tmp_path):
+    site = stored_site(tmp_path, RestoredSite.apply)
     site.back_up()
     before = logins(site)
     site.restore()
@@ -164,8 +172,8 @@ def test_key_is_unchecked_if_the_backup_lacks_its_owner(site):
     assert "Not checked since the restore: later." in site.finish(*SAME).out
 
 
-def test_repeating_the_former_id_with_new_hsms_states_a_restore(site):
-    site.change_team()
+def test_repeating_the_former_id_with_new_hsms_states_a_restore(tmp_path):
+    site = stored_site(tmp_path, RestoredSite.change_team)
     site.cluster_id = NEW
     site.write()
     assert f"with --new-hsms and --same-cluster {OLD}" in site.finish(*SAME).out
@@ -232,8 +240,8 @@ def test_old_listing_does_not_count_on_a_computer_that_never_knew_the_former_id(
     assert (refused.code, "Not checked since the restore: k." in refused.err) == (REFUSED, True)
 
 
-def test_doubtful_approver_is_named_before_approvals_are_requested(site):
-    site.change_team()
+def test_doubtful_approver_is_named_before_approvals_are_requested(tmp_path):
+    site = stored_site(tmp_path, RestoredSite.change_team)
     site.restore(top=LEAVING)
     remarks = site.finish(*SAME).err
     assert remarks.index("may have the former key of user3") < remarks.index("Waiting for")
@@ -266,8 +274,8 @@ def test_replacement_finishes_although_the_backup_lacks_the_newcomer(site):
     assert is_quiet(site.finish())
 
 
-def test_changed_connection_keeps_the_warnings_once_its_hsms_are_confirmed(site):
-    site.change_team()
+def test_changed_connection_keeps_the_warnings_once_its_hsms_are_confirmed(tmp_path):
+    site = stored_site(tmp_path, RestoredSite.change_team)
     assert site.log_in().code == DONE
     site.connect += f" cluster={NEW}"
     site.restore()
@@ -279,8 +287,8 @@ def test_changed_connection_keeps_the_warnings_once_its_hsms_are_confirmed(site)
 # --- What is not a restore ---
 
 
-def test_corrected_id_and_later_new_hsms_leave_no_warning(site):
-    site.change_team()
+def test_corrected_id_and_later_new_hsms_leave_no_warning(tmp_path):
+    site = stored_site(tmp_path, RestoredSite.change_team)
     site.cluster_id = NEW
     site.write()
     assert is_quiet(site.finish(*SAME))
@@ -290,8 +298,8 @@ def test_corrected_id_and_later_new_hsms_leave_no_warning(site):
 
 
 @pytest.mark.parametrize("is_restored", [False, True])
-def test_option_left_in_a_script_does_not_turn_new_hsms_into_a_restore(site, is_restored):
-    site.apply()
+def test_option_left_in_a_script_does_not_turn_new_hsms_into_a_restore(tmp_path, is_restored):
+    site = stored_site(tmp_path, RestoredSite.apply)
     site.back_up()
     site.cluster_id = NEW
     site.write()
@@ -307,8 +315,8 @@ def test_option_left_in_a_script_does_not_turn_new_hsms_into_a_restore(site, is_
     assert "now has the ID" not in ended.out
 
 
-def test_refused_cluster_is_not_recorded_as_a_restore(site):
-    site.apply()
+def test_refused_cluster_is_not_recorded_as_a_restore(tmp_path):
+    site = stored_site(tmp_path, RestoredSite.apply)
     site.cluster_id = NEW
     site.write()
     site.finish(*SAME)
@@ -321,8 +329,8 @@ def test_refused_cluster_is_not_recorded_as_a_restore(site):
     assert not site.recorded().journal.find("restore_confirmed")
 
 
-def test_unchanged_policy_is_refused_on_a_computer_that_lacks_the_id(site):
-    site.apply()
+def test_unchanged_policy_is_refused_on_a_computer_that_lacks_the_id(tmp_path):
+    site = stored_site(tmp_path, RestoredSite.apply)
     site.change_computer()
     out = site.folder / "policy.json"
     ended = site.command("roster", "policy", "change", "--out", out, "--as", "user1")
@@ -330,8 +338,8 @@ def test_unchanged_policy_is_refused_on_a_computer_that_lacks_the_id(site):
 
 
 @pytest.mark.parametrize("options", [[], ["--dry-run"]])
-def test_corrected_typo_is_reported_and_keeps_the_history(site, options):
-    site.change_team()
+def test_corrected_typo_is_reported_and_keeps_the_history(tmp_path, options):
+    site = stored_site(tmp_path, RestoredSite.change_team)
     site.replace_hsms()
     site.finish("--new-hsms")
     site.cluster_id = OLD[:-1] + "x"
@@ -345,8 +353,8 @@ def test_corrected_typo_is_reported_and_keeps_the_history(site, options):
 # --- The key list for a removal ---
 
 
-def test_dry_run_that_corrects_a_typo_does_not_deny_the_change(site):
-    site.apply()
+def test_dry_run_that_corrects_a_typo_does_not_deny_the_change(tmp_path):
+    site = stored_site(tmp_path, RestoredSite.apply)
     assert "Nothing was changed" in site.finish("--dry-run").out
     site.cluster_id = OLD[:-1] + "x"
     site.write()
@@ -364,8 +372,8 @@ def with_idle_user(site) -> None:
 @pytest.mark.parametrize(
     ("lister", "cause"), [("user1", "lockout would be permanent"), ("user4", "entry for user1")]
 )
-def test_removal_stops_after_another_computer_changed_the_shares(site, lister, cause):
-    with_idle_user(site)
+def test_removal_stops_after_another_computer_changed_the_shares(tmp_path, lister, cause):
+    site = stored_site(tmp_path, with_idle_user)
     record = site.recorded().known_keys.path
     remembered = record.read_bytes()
     site.apply("user1", "user2", "user4")
@@ -380,24 +388,26 @@ def test_removal_stops_after_another_computer_changed_the_shares(site, lister, c
     assert site.accepts(user1="user1", user4="user4")
 
 
-def test_ordinary_removal_needs_one_listing(site):
-    with_idle_user(site)
+def test_ordinary_removal_needs_one_listing(tmp_path):
+    site = stored_site(tmp_path, with_idle_user)
     before = len(logins(site))
     site.finish()
     assert [name for name in logins(site)[before:] if name != "admin"] == ["user1"]
 
 
 @pytest.mark.parametrize("passwords", [{}, {"user1": "outdated password"}])
-def test_script_without_the_owners_password_relies_on_the_remembered_listing(site, passwords):
-    with_idle_user(site)
+def test_script_without_the_owners_password_relies_on_the_remembered_listing(
+    tmp_path, passwords
+):
+    site = stored_site(tmp_path, with_idle_user)
     ended = site.run_as_admin(**passwords)
     assert ended.code == DONE
     assert "Checked against the keys of user1" in ended.out
     assert ("were not listed" in ended.err) == bool(passwords)
 
 
-def test_enter_skips_the_listing_at_a_prompt(site):
-    with_idle_user(site)
+def test_enter_skips_the_listing_at_a_prompt(tmp_path):
+    site = stored_site(tmp_path, with_idle_user)
     prompts = []
 
     def typed(prompt):
@@ -408,8 +418,8 @@ def test_enter_skips_the_listing_at_a_prompt(site):
     assert prompts == ["user1:", "user4:", "admin:"]
 
 
-def test_wrong_passwords_at_the_optional_prompt_neither_lock_nor_skip(site):
-    with_idle_user(site)
+def test_wrong_passwords_at_the_optional_prompt_neither_lock_nor_skip(tmp_path):
+    site = stored_site(tmp_path, with_idle_user)
     before = len(logins(site))
 
     def as_admin(prompt):
@@ -441,8 +451,8 @@ def test_repeated_runs_with_a_wrong_password_do_not_lock_the_owner(tmp_path):
     assert logins(site)[before:].count("user1") == 2
 
 
-def test_refusal_and_every_command_with_new_hsms_mention_a_restore(site):
-    site.apply()
+def test_refusal_and_every_command_with_new_hsms_mention_a_restore(tmp_path):
+    site = stored_site(tmp_path, RestoredSite.apply)
     site.replace_hsms()
     advice = "After a restore from a backup"
     refused = site.log_in()
@@ -459,8 +469,8 @@ def test_refusal_and_every_command_with_new_hsms_mention_a_restore(site):
     assert (signed.code, signed.err.count(advice)) == (DONE, 1)
 
 
-def test_removal_warns_if_all_hsms_are_new_since_the_listing(site):
-    with_idle_user(site)
+def test_removal_warns_if_all_hsms_are_new_since_the_listing(tmp_path):
+    site = stored_site(tmp_path, with_idle_user)
     site.replace_hsms()
     ended = site.run_as_admin("--new-hsms")
     assert ended.code == DONE
@@ -468,8 +478,8 @@ def test_removal_warns_if_all_hsms_are_new_since_the_listing(site):
 
 
 @pytest.mark.parametrize("way", ["plan", "execute"])
-def test_deletion_after_a_restore_needs_a_listing_or_a_reason(site, way):
-    site.change_team()
+def test_deletion_after_a_restore_needs_a_listing_or_a_reason(tmp_path, way):
+    site = stored_site(tmp_path, RestoredSite.change_team)
     site.restore()
     site.finish(*SAME)
     site.write(top=LEAVING)
@@ -490,8 +500,8 @@ def test_deletion_after_a_restore_needs_a_listing_or_a_reason(site, way):
     assert (facts["unchecked_reason"], *facts["unchecked_keys"]) == ("The key was stolen", "k")
 
 
-def test_listing_is_judged_by_its_date_if_version_0_9_0_accepted_the_hsms(site):
-    site.change_team()
+def test_listing_is_judged_by_its_date_if_version_0_9_0_accepted_the_hsms(tmp_path):
+    site = stored_site(tmp_path, RestoredSite.change_team)
     site.restore()
     recorded = ClusterRecognition(site.places, lambda: now() + timedelta(seconds=2))
     cluster = recorded.select(OLD)
@@ -512,8 +522,8 @@ def test_reason_does_not_override_a_known_loss(site):
     assert "user4" in site.user_names()
 
 
-def test_lost_record_of_the_keys_does_not_make_them_checked(site):
-    site.change_team()
+def test_lost_record_of_the_keys_does_not_make_them_checked(tmp_path):
+    site = stored_site(tmp_path, RestoredSite.change_team)
     site.restore()
     site.finish(*SAME)
     site.recorded().known_keys.path.unlink()
