@@ -373,7 +373,7 @@ def adoption_of(
 
     Args:
         change: The change, whose ``before`` is the policy in effect.
-        votes: Its signatures, as ``keys.policy.votes`` counts them.
+        votes: Its signatures, as ``keys.team.policy.votes`` counts them.
         roster: The roster that names the owners' other accounts.
         owners: The owners of the cluster's keys. Empty if this computer does not know them.
         deleted: The fingerprints of the deleted users' keys.
