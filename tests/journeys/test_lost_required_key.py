@@ -152,7 +152,7 @@ def assert_routine_works(team):
         team.coordinate("report", *period, "--out", own, "--json")
         team.run("auditor", "report", "--verify", own)
         rows = csv.DictReader(Path(own, "index.csv").read_text("utf-8-sig").splitlines())
-        assert sum(row["file"].endswith(".csv") for row in rows) == 2
+        assert sum(it["file"].endswith(".csv") and it["outcome"] == "done" for it in rows) == 2
         assert team.roster_store(own).load().policy.required_persons == {"Bob"}
     for user in (ANN, BOB):
         team.run(user, "journal", "verify")

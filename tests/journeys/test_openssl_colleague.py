@@ -102,7 +102,7 @@ def test_readme_says_once_what_bare_approvals_do_not_prove(office):
     office.north.send({"second.txt": b"second"}, in_window=False)
     rows, readme = office.north.export()
     faults, _heading, rest = readme.partition("Missing or damaged")[2].partition(
-        "What some valid"
+        "What some verified"
     )
     assert not any(row["id"].lstrip("'") in faults for row in rows)
     assert all(row["id"].lstrip("'") in rest for row in rows)

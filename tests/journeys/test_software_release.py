@@ -71,8 +71,7 @@ def request_tokens(journey: SetupJourney, folder: Path, mechanism: str) -> None:
     assert "Warnings" not in user.text
     assert "Not yet compared" not in user.text  # It has no payments.
     user.click(f"Request {FILE_COUNT} tokens")
-    user.read("Send the tokens to the approvers")
-    user.click(f"Copy to {journey.tokens.name}")
+    user.read("saved in")  # The set-up's folder is remembered.
 
 
 def approve_release(journey: SetupJourney, name: str, checksums: str) -> None:
