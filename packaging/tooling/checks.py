@@ -30,11 +30,12 @@ _QUICK = {
 _FOR_WINDOWS = (
     *("--platform", "win32", "--python-version", WINDOWS_PYTHON),
     *("--cache-dir", ".mypy_cache/win32"),
-    *("--follow-imports", "silent", "--exclude", "approver_gui/hsm/", "approver_gui"),
+    *("--exclude", "approver_gui/hsm/", "--exclude", "approver_gui/features/setup/host.py"),
+    *("--follow-imports", "silent", "approver_gui"),
 )
 """The mypy options for checking the approver's code for Windows.
 
-The ``hsm`` package is excluded, because clusters are operated from Linux.
+``hsm`` and the set-up's ``host`` are excluded, because clusters are operated from Linux.
 """
 
 
