@@ -9,7 +9,7 @@ from itertools import product
 from typing import assert_never
 
 from approver_gui.errors import JournalError
-from approver_gui.flows.ceremony.batch import Execution, overview
+from approver_gui.flows.ceremony.batch import Execution
 from approver_gui.flows.ceremony.model import Ceremony, Executed, TokenUnusable
 from approver_gui.flows.ceremony.operations.changed_files import (
     FileOrigin,
@@ -151,7 +151,7 @@ def _effects(state: CeremonyPageState, sent: SentFiles) -> Iterator[tuple[FileOr
         if effect:
             yield from ((origin, effect) for origin in sent.origins(execution))
     if batch and state.has_files:
-        status = overview(batch, state.all_executions)
+        status = state.batch_statuses[batch.id]
         for file in (status.file_statuses[at] for at in status.undone):
             if file.item.error:
                 effect = _Effect.SKIPPED if file.execution else _Effect.SKIPPED_WITHOUT_TOKEN

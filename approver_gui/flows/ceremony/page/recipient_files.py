@@ -16,7 +16,7 @@ from pathlib import Path
 from typing import assert_never
 
 from approver_gui.errors import ApproverError, FileAccessError
-from approver_gui.flows.ceremony.batch import Execution
+from approver_gui.flows.ceremony.batch import BatchFileStatus, Execution
 from approver_gui.flows.ceremony.model import Ceremony, Executed
 from approver_gui.flows.ceremony.operations.artefacts import public_key_pem
 from approver_gui.flows.ceremony.operations.changed_files import (
@@ -182,6 +182,23 @@ def recipient_files(executions: Iterable[Execution]) -> Iterator[RecipientFiles]
                 signature_name=_usual_name(operation.payload),
                 has_receipt=isinstance(execution, Ceremony),
             )
+
+
+def require_free_names(
+    files: Iterable[BatchFileStatus], folder: Path, form: OutputForm
+) -> None:
+    """Refuse a folder with earlier results. A file's own signature is from an earlier try."""
+    names = list[str]()
+    for file in files:
+        if not (file.execution and file.receipt and (forms := file.receipt.forms)):
+            continue
+        output = file.receipt.output if form.is_finished else form
+        name = propose_name(file.item.operation.payload.name, output, artefact=forms.artefact)
+        if not contains(folder / name, content(forms, output)):
+            names.append(name)
+            names += [receipt_name(name)] if isinstance(file.execution, Ceremony) else []
+            names += (it.signature_name for it in recipient_files([file.execution]))
+    require_unused(folder, names)
 
 
 def save_stored(

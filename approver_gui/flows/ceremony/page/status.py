@@ -12,7 +12,7 @@ from datetime import datetime
 from enum import Enum, auto
 from hashlib import sha256
 
-from approver_gui.flows.ceremony.batch import BatchStatus, Execution, overview
+from approver_gui.flows.ceremony.batch import BatchStatus, Execution
 from approver_gui.flows.ceremony.model import (
     Ceremony,
     CoordinatorState,
@@ -153,7 +153,7 @@ def page_status(state: CeremonyPageState, facts: PageFacts) -> PageStatus:
     if facts.requests:
         status = _request_status(facts.requests, facts)
     elif state.batch:
-        batch = overview(state.batch, state.all_executions)
+        batch = state.batch_statuses[state.chosen]
         status = _batch_status(batch, state, facts, is_acting=is_acting)
     elif state.ceremony and state.ceremony.is_live:
         status = _live_status([state.ceremony], state, facts)

@@ -20,10 +20,9 @@ from approver_gui.flows.ceremony.operation_folders import send_tokens
 from approver_gui.flows.ceremony.operations.kinds import SignPayload
 from approver_gui.flows.ceremony.operations.payload import PayloadSource, large_file_note
 from approver_gui.flows.ceremony.operations.signatures import propose_name
-from approver_gui.flows.ceremony.output_files import receipt_name, require_unused
 from approver_gui.flows.ceremony.page.execution_steps import is_vetoed
 from approver_gui.flows.ceremony.page.headlines import veto_message
-from approver_gui.flows.ceremony.page.recipient_files import recipient_files
+from approver_gui.flows.ceremony.page.recipient_files import require_free_names
 from approver_gui.flows.ceremony.rejections.objections import (
     override_message,
     rejected_by,
@@ -636,17 +635,17 @@ class SaveBatchDialog(CopyDialog):
             entry.execution for entry in self._status.file_statuses if entry.execution
         ]
         folder = self.folder() or Path()
-        args = self._status.batch, executions, folder, self.output.form()
-        names = [self._output_name(entry.item.operation.payload.name) for entry in self._signed]
-        if not self._status.batch.at_once:
-            names += [receipt_name(name) for name in names]
-        unsaved = (entry.execution for entry in self._signed if entry.execution)
-        names += [files.signature_name for files in recipient_files(unsaved)]
+        form = self.output.form()
 
         def job() -> Batch:
-            require_unused(folder, names)
+            require_free_names(self._signed, folder, form)
             return save_together(
-                *args, journal=context.journal, signature_store=context.signature_store
+                self._status.batch,
+                executions,
+                folder,
+                form,
+                journal=context.journal,
+                signature_store=context.signature_store,
             )
 
         def saved(after: Batch) -> None:

@@ -16,7 +16,7 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QAction, QKeySequence, QResizeEvent, QShortcut
 from PySide6.QtWidgets import QPushButton, QWidget
 
-from approver_gui.flows.ceremony.batch import Batch, Execution, overview
+from approver_gui.flows.ceremony.batch import Batch, Execution
 from approver_gui.flows.ceremony.model import Ceremony, CoordinatorState, Executed, LoggedIn
 from approver_gui.flows.ceremony.page.headlines import headline
 from approver_gui.flows.ceremony.page.importing import File
@@ -356,7 +356,7 @@ class CeremonyPage(FileDropPage):
             self.view.show_time(ceremony, now)
         elif batch:
             view = self.transaction_view if batch.transaction else self.batch_view
-            view.show_time(overview(batch, self.page_state.all_executions), now)
+            view.show_time(self.page_state.batch_statuses[batch.id], now)
         self._show_list()
         self.collecting.expire_tokens(now)
         if self._cancelled_until and now >= self._cancelled_until:
@@ -384,7 +384,7 @@ class CeremonyPage(FileDropPage):
             view = self._with_hand_over(self.request_view)
             self.review.show(self.request_view, group)
         elif batch:
-            status = overview(batch, state.all_executions)
+            status = state.batch_statuses[batch.id]
             batch_view: BatchView | TransactionView | TransactionOutcomeView
             if batch.transaction:
                 batch_view = self.transaction_view if status.live else self.transaction_outcome
@@ -494,7 +494,7 @@ class CeremonyList(EdgeFrame):
                 status = row.status
                 verdict = row.verdict
             else:
-                what, status, verdict = row_of(row, page_state.all_executions, now)
+                what, status, verdict = row_of(row, page_state, now)
                 members = (
                     [*row.among(page_state.all_executions).values()]
                     if isinstance(row, Batch)

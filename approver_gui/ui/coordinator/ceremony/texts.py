@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """The text that the window shows for ceremonies and batches."""
 
-from collections.abc import Iterable
 from datetime import datetime, timedelta
 from pathlib import Path
 
@@ -11,7 +10,6 @@ from approver_gui.flows.ceremony.batch import (
     BatchFileStatus,
     BatchStatus,
     Execution,
-    overview,
     sentence_of,
 )
 from approver_gui.flows.ceremony.model import (
@@ -191,11 +189,11 @@ def approval_summary(place: BatchFileStatus) -> Sentence | None:
 
 
 def row_of(
-    one: Execution | Batch, executions: Iterable[Execution], now: datetime
+    one: Execution | Batch, state: CeremonyPageState, now: datetime
 ) -> tuple[Sentence, Sentence, Verdict | None]:
     """Return the title, status text and verdict for a row of the side list."""
     if isinstance(one, Batch):
-        status = overview(one, executions)
+        status = state.batch_statuses[one.id]
         return name_of_batch(status), batch_status_text(status, now), verdict_of(status)
     verdict = Verdict.STOP if live_rejected_by(one) else status_of(one.stage).verdict
     return one.operation.title(), status_text(one, now), verdict
@@ -206,6 +204,4 @@ def headline_in_list(ceremony: Ceremony, state: CeremonyPageState) -> Sentence:
     batch = state.batch_of(ceremony.id)
     if batch is None:
         return headline(ceremony)
-    return headline_of(
-        overview(batch, state.all_executions), is_acting=batch.id in state.stepping
-    )
+    return headline_of(state.batch_statuses[batch.id], is_acting=batch.id in state.stepping)

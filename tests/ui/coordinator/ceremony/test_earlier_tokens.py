@@ -8,7 +8,6 @@ from PySide6.QtCore import QTimer
 from PySide6.QtWidgets import QApplication, QMessageBox
 
 from approver_gui.flows.ceremony.operations.admin import CreateUserOperation
-from approver_gui.flows.ceremony.page.state import batch_status
 from approver_gui.hsm.requests import Sign
 from approver_gui.hsm.types import Role
 from tests.flows.ceremony.replies import REJECTION_REASON, token_rejection
@@ -163,7 +162,7 @@ def test_batch_names_an_unknown_outcome(env):
     env.press(env.bar.main_button)
     env.stage.log_in()
     assert env.view.headline.text().endswith("outcome unknown: 1")
-    file = batch_status(env.page.page_state, env.page.page_state.chosen).file_statuses[0]
+    file = env.page.page_state.batch_statuses[env.page.page_state.chosen].file_statuses[0]
     assert str(file.message).startswith("outcome unknown, may have been signed")
 
 

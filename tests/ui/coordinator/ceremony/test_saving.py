@@ -115,6 +115,16 @@ def test_batch_is_not_saved_next_to_an_earlier_binary_signature(window):
     assert not list(window.work.glob("*.b64"))
 
 
+def test_batch_that_was_saved_in_part_is_completed_in_the_same_folder(window):
+    sign_batch(window)
+    save_batch(window, window.page.batch_view.bar.save, window.work)
+    complete = {path: path.read_bytes() for path in window.work.iterdir()}
+    for path in (window.work / "pay.csv.receipt.json", *window.work.glob("rent.csv.*")):
+        path.unlink()
+    save_batch(window, window.page.batch_view.bar.save_again, window.work)
+    assert {path: path.read_bytes() for path in window.work.iterdir()} == complete
+
+
 def test_reminder_saves_the_same_files_as_the_page(recognising_ui):
     recognising_ui.open_window().log_in()
     window = ChosenFileWindow(recognising_ui)

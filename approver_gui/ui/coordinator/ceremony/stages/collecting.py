@@ -153,7 +153,8 @@ class CollectingStage(PagePart):
             self._context.do(send_rejections, failed=self._model.noticed.emit)
         changed = (*rejected, *state.grown_ready(before))
         visible = {item.id for item in state.shown} if self._page.isVisible() else set()
-        messages = {translate(headline_in_list(c, state)): c.id in visible for c in changed}
+        rows = {(state.batch_of(it.id) or it).id: it for it in changed}.values()
+        messages = {translate(headline_in_list(c, state)): c.id in visible for c in rows}
         for message, is_on_page in messages.items():
             QApplication.alert(self._page.window())
             if is_on_page:

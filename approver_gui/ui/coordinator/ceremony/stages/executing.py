@@ -18,7 +18,7 @@ from approver_gui.flows.ceremony.page.execution_steps import (
     check_before_executing,
     signable,
 )
-from approver_gui.flows.ceremony.page.state import batch_status, idle_batch
+from approver_gui.flows.ceremony.page.state import idle_batch
 from approver_gui.flows.gate.collector import ReplyCollector
 from approver_gui.flows.gate.objections import UNANSWERED, Clearance
 from approver_gui.ui.coordinator.ceremony.answer_dialog import RepeatDialog, ask_about_repeats
@@ -65,7 +65,7 @@ class BatchRunner(PagePart):
         self._continue(batch.id, BatchRun(self._new_collector(), clearance, ready))
 
     def _continue(self, batch_id: str, previous: BatchRun) -> None:
-        status = batch_status(self._state, batch_id)
+        status = self._state.batch_statuses[batch_id]
         run = previous.remaining(status)
         if run is None or batch_id in self._stopped:
             self._end(batch_id, None)
@@ -74,7 +74,7 @@ class BatchRunner(PagePart):
             return
 
         def done(step: BatchStep) -> None:
-            batch = batch_status(self._state, batch_id).batch.after(step)
+            batch = self._state.batch_statuses[batch_id].batch.after(step)
             self._model.set(self._state.with_batch(batch))
             if step.halt:
                 self._halt(batch, step.halt)
@@ -96,10 +96,10 @@ class BatchRunner(PagePart):
 
     def _ask_about_repeats(self, batch_id: str) -> None:
         """Offer to request the files that were left out because they repeat signed ones."""
-        status = batch_status(self._state, batch_id)
+        status = self._state.batch_statuses[batch_id]
 
         def request(clearance: Clearance) -> None:
-            batch = batch_status(self._state, batch_id).batch.again(status.repeats)
+            batch = self._state.batch_statuses[batch_id].batch.again(status.repeats)
             self.begin(replace(batch, clearance=clearance), UNANSWERED)
 
         if objections := [it for error in status.repeats.values() for it in error.objections]:
@@ -136,7 +136,7 @@ class ExecutionStage(PagePart):
 
     def execute_batch(self) -> None:
         def begin(batch_id: str, clearance: Clearance) -> None:
-            status = batch_status(self._state, batch_id)
+            status = self._state.batch_statuses[batch_id]
             self.batches.begin(
                 status.batch, clearance, [at for at in signable(status) if at in ready]
             )

@@ -123,7 +123,7 @@ class OutcomeStage(PagePart):
         state = self._state
         batch = state.batch
         if (
-            execution := deciding_part(overview(batch, state.all_executions))
+            execution := deciding_part(state.batch_statuses[batch.id])
             if batch
             else state.execution
         ):
