@@ -19,7 +19,7 @@ from approver_gui.flows.exchange.watched_folder import (
     FolderContent,
 )
 from approver_gui.flows.gate.collector import ReplyCollector, read_replies
-from approver_gui.flows.gate.objections import Kind, closed_message
+from approver_gui.flows.gate.objections import Kind, closed_message, decide
 from approver_gui.tokens import operation_file, rejection
 from approver_gui.tokens.content import rejection_scope
 from approver_gui.tokens.sheet import (
@@ -155,6 +155,26 @@ def test_crowded_folder_needs_a_reason_only_if_the_operation_uses_it(tmp_path):
     used, other = tmp_path / "replies", tmp_path / "replies" / "photos"
     objections = ReplyCollector(nearby=[used]).objections(FolderReading(crowded={used, other}))
     assert [it.kind for it in objections] == [Kind.SILENT_FOLDER, Kind.UNRELATED_SILENT_FOLDER]
+
+
+@pytest.mark.parametrize("state", ["silent", "crowded"])
+def test_answer_for_an_unread_folder_passes_no_other(state):
+    folders = [Path("a"), Path("b")]
+    reading = FolderReading(**{state: folders})
+    first, second = both = [*ReplyCollector(folders).objections(reading)]
+    assert decide([first], "Checked", None, despite=["a/"]).unanswered(both) == [second]
+    assert decide([first], "Checked", [first]).unanswered(both) == [second]
+
+
+def test_receipts_are_listed_where_rejections_are_read(tmp_path):
+    watched, nearby = tmp_path / "w", tmp_path / "n"
+    receipts = {put(it / "a.receipt.json") for it in (watched / "a/b", nearby)}
+    put(nearby / "a/b/a.receipt.json")
+    collector = ReplyCollector([watched], [nearby])
+    assert [*collector.shared] == []
+    assert {it.path for it in collector.list_shared(collector.find_places({}))} == receipts
+    read_everything(collector)
+    assert {it.path for it in collector.shared} == receipts
 
 
 def test_files_that_are_still_being_added_are_unread():

@@ -38,6 +38,7 @@ def test_name_differs_for_another_payload_key_or_operation():
         replace(SHEET, key=replace(SHEET.key, fingerprint=b"x" * 32)),
         replace(SHEET, key=replace(SHEET.key, fingerprint=None, reference="0x1")),
         replace(SHEET, key=replace(SHEET.key, fingerprint=None, reference="0x2")),
+        replace(SHEET, payload=None, operation="share-key"),
         ADMIN_SHEET,
         replace(ADMIN_SHEET, operation="create-user"),
     )

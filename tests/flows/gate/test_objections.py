@@ -8,6 +8,7 @@ import pytest
 
 from approver_gui.errors import RefusedError
 from approver_gui.flows.gate.objections import (
+    BEFORE_TOKEN,
     REMEDY,
     REPEATS,
     UNANSWERED,
@@ -15,6 +16,7 @@ from approver_gui.flows.gate.objections import (
     Objection,
     ObjectionError,
     Remedy,
+    closed_message,
     decide,
     messages_of,
     no_response_message,
@@ -232,8 +234,26 @@ def test_repeats_are_the_signed_payments_and_crls():
     assert [*REPEATS] == [*payments, Kind.SIGNED_CRL]
 
 
-def test_title_and_advice_do_not_identify_an_objection():
-    assert an_objection(title=Sentence("A"), advice=Sentence("B")) == an_objection()
+def test_name_title_and_advice_do_not_identify_an_objection():
+    assert an_objection(name="a", title=Sentence("A"), advice=Sentence("B")) == an_objection()
+
+
+def test_only_a_newer_policy_and_repeats_stop_the_request_for_a_token():
+    assert {*BEFORE_TOKEN} == {Kind.NEWER_POLICY, *REPEATS}
+
+
+def test_refusal_omits_mere_warnings():
+    error = ObjectionError([an_objection(Kind.ABSENT_DRIVE, "Absent."), an_objection()])
+    assert str(error.detail) == "No."
+
+
+def test_hint_has_what_the_answer_still_lacks():
+    objections = [an_objection(text=name, name=name) for name in "ab"]
+    hint = str(decide((), "Checked", None, despite=["a"]).hint(objections))
+    assert hint.endswith("and add: --despite b")
+    hint = str(decide((), ".", None).hint(objections))
+    assert "3 characters" in hint
+    assert hint.endswith("--despite a --despite b")
 
 
 def test_messages_of_every_kind_are_ordered_like_the_kinds():
@@ -254,4 +274,5 @@ def test_messages_name_their_subject_because_they_also_identify_objections():
     message = rejection_message(RejectionFile(rejection, b"", b""))
     assert str(message) == "ann rejected this operation: Forged"
     assert str(unreadable_message(Path("a.json"))).startswith("a.json may be a rejection")
+    assert str(closed_message(Path("private"))).startswith("private may contain a rejection")
     assert str(no_response_message(Path("usb"))).startswith("usb is not responding")
