@@ -344,3 +344,8 @@ class SetupJourney:
 def words_in(user: WindowUser) -> tuple[str, ...]:
     """Return the comparison words that a window shows, or an empty tuple."""
     return next((phrase.words for phrase in user.controls(ComparisonPhrase)), ())
+
+
+def files_with(pattern: str, folder: Path) -> list[Path]:
+    files = filter(Path.is_file, folder.rglob("*"))
+    return [path for path in files if re.search(pattern.encode(), path.read_bytes())]

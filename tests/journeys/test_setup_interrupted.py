@@ -1,16 +1,16 @@
 # SPDX-License-Identifier: Apache-2.0
 """Set-ups in the real windows that are killed or paused at each stop."""
 
-import gc
 import re
+import subprocess
+import sys
 from pathlib import Path
 
 import pytest
-from PySide6.QtWidgets import QApplication, QLineEdit
 
 from approver_gui.hsm.embedded.cluster import Cluster
 from tests.features.setup.cluster.conftest import isolate_aws_environment  # noqa: F401
-from tests.journeys.setup_driver import FINISHED, PAUSED, USERS
+from tests.journeys.setup_driver import FINISHED, PAUSED, USERS, files_with
 
 CHANGES = {
     "cluster_created": 1,
@@ -59,66 +59,15 @@ def test_setup_repeats_no_change_if_window_is_killed_at_each_stop(setup_journey,
     assert files_with(setup_journey.password_pattern, setup_journey.folder) == []
 
 
-def copies_in_memory(pattern: str) -> int:
-    """Count the reachable strings, byte strings and text fields that contain a pattern."""
-    gc.unfreeze()  # Otherwise, the scan misses what modules and older objects refer to.
-    gc.collect()
-    text, binary = re.compile(pattern), re.compile(pattern.encode())
-    count, seen, pending = 0, set(), gc.get_objects()
-    while pending:
-        for value in gc.get_referents(pending.pop()):
-            if gc.is_tracked(value) or id(value) in seen:
-                continue
-            seen.add(id(value))
-            if isinstance(value, str):
-                count += bool(text.search(value))
-            elif isinstance(value, bytes | bytearray):
-                count += bool(binary.search(value))
-            else:
-                pending.append(value)  # the collector does not track a tuple of strings
-    for field in QApplication.allWidgets():
-        if isinstance(field, QLineEdit) and field.echoMode() is QLineEdit.EchoMode.Password:
-            count += bool(text.search(field.text()))
-    gc.freeze()
-    return count
-
-
-def files_with(pattern: str, folder: Path) -> list[Path]:
-    files = filter(Path.is_file, folder.rglob("*"))
-    return [path for path in files if re.search(pattern.encode(), path.read_bytes())]
-
-
 @pytest.mark.long
-@pytest.mark.usefixtures("qapp")
-def test_memory_scan_sees_a_password_in_a_frozen_list():
-    leaked = []
-    gc.freeze()
-    leaked.append(f"Leaked-{id(leaked)}".encode())
-    assert copies_in_memory(f"Leaked[-]{id(leaked)}") == 1
-
-
-@pytest.mark.long
-def test_pause_leaves_no_password_in_memory_or_in_any_file(setup_journey):
-    pattern = setup_journey.password_pattern
-    setup_journey.open()
-    setup_journey.plan()
-    setup_journey.start()
-    for title in (
-        "Write down the recovery code",  # the CA's passphrase is in memory
-        "alex, choose your password",  # the admin's password is, and alex has begun to type
-        "robin, compare the words",  # robin is logged in
-        "1 of 2 approvals",  # the owner is logged in
-    ):
-        setup_journey.run_until(title)
-        if title.endswith("password"):
-            setup_journey.user.type("New password for", setup_journey.password("alex"))
-        assert copies_in_memory(pattern) > 0, title
-
-        setup_journey.user.click("Pause")
-        setup_journey.user.read(PAUSED)
-
-        assert copies_in_memory(pattern) == 0, title
-        assert files_with(pattern, setup_journey.folder) == []
-    setup_journey.finish()
-    assert (copies_in_memory(pattern), files_with(pattern, setup_journey.folder)) == (0, [])
-    setup_journey.check_result()
+def test_pause_leaves_no_password_in_memory_or_in_any_file(tmp_path):
+    """Use a child process, because scanning the leftovers of all other tests takes minutes."""
+    script = Path(__file__).with_name("password_scan_child.py")
+    options = "-q", "--tb=short", "-p", "no:cacheprovider", f"--basetemp={tmp_path / 't'}"
+    child = subprocess.run(
+        [sys.executable, "-m", "pytest", *options, script],
+        capture_output=True,
+        text=True,
+        check=False,
+    )
+    assert child.returncode == 0, child.stdout + child.stderr
