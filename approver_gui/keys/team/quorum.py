@@ -441,7 +441,7 @@ def _signed(votes: PolicyVotes) -> set[bytes]:
 
 
 _ONE_MORE = say(
-    "{name} may have requested this change as a key's owner, so one more person must sign."
+    "{name} may have requested this change as a coordinator, so one more person must sign."
     " That can be the named requester. If people have left, request a change without them, as"
     " an admin."
 )

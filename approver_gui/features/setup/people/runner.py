@@ -924,7 +924,8 @@ class PeopleRunner(SetupRunner):
             stop = ApprovalsStop(
                 SetupStep.USERS, users, approved, tally, token.view(), rejections
             )
-            stop = replace(stop, instructions=pending.instructions())
+            uncounted = tuple(person.username for person, _why in votes.refused)
+            stop = replace(stop, instructions=pending.instructions(), uncounted=uncounted)
             if remedy is Remedy.WAIT:
                 stop = replace(stop, findings=FinalCheck(objections=objections))
         else:

@@ -333,6 +333,7 @@ class ApprovalsStop:
     kind: ChangeStep | None = None
     # how to sign a policy change, by the name of each approver who may be using OpenSSL
     instructions: Mapping[str, Sentence | None] = field(default_factory=dict)
+    uncounted: tuple[str, ...] = ()  # those whose approval of a policy change does not count
 
     @property
     def counted(self) -> int:

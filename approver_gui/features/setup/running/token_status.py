@@ -75,6 +75,8 @@ def _rejected(name: str, reasons: list[str]) -> PersonStatus:
 def _approver(name: str, stop: ApprovalsStop) -> PersonStatus:
     if name in stop.approved:
         return PersonStatus(verbatim(name), "good", say("Approved"))
+    if name in stop.uncounted:
+        return PersonStatus(verbatim(name), "doubt", say("Does not count"))
     return PersonStatus(verbatim(name), "waiting", say("No reply"), stop.instructions.get(name))
 
 

@@ -275,7 +275,8 @@ class SignedFiles:
         status = say("This key signed that file at {time}, in operation {id}.")
         if file.receipt:
             status = say(
-                "{user} had that file signed at {time} on another computer, in operation {id}."
+                "{user} had that file signed on another computer, with a token of {time}, in"
+                " operation {id}."
             ).format(user=file.receipt.text("requester"))
         elif not file.is_certain:
             status = say(

@@ -66,3 +66,17 @@ def test_policy_step_shows_the_command_and_reads_the_bare_signatures(team):
     assert (team.roster.policy_number, finished.baseline_advice) == (2, None)
     assert "user3" not in team.users()
     assert (team.drive / "policy-2.roster.json").exists()
+
+
+@pytest.mark.long
+def test_policy_step_shows_an_owners_approval_that_needs_one_more(team):
+    team.set_policy(Policy(needed=2, excludes_requester=True))
+    team.open(replace(replacing_user3(team), leaving=()))
+    team.until(is_stop_of_kind(ChangeStep.POLICY))
+    (text,) = team.drive.glob("*.to-sign.txt")
+    for name in ("user1", "user2"):
+        (team.drive / f"{name}.sig").write_bytes(key_of(name).sign_sheet(text.read_bytes()))
+    team.runner.poll()
+
+    rows = {str(it.name): str(it.status) for it in token_status(team.runner.poll().stop).people}
+    assert rows == {"user1": "Does not count", "user2": "Approved", "user3": "No reply"}
