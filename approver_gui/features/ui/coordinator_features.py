@@ -114,7 +114,8 @@ class CoordinatorFeatures(QObject):
 
     def import_flows(self) -> None:
         import approver_gui.features.certificates.root_ca
-        import approver_gui.features.evidence.report
+        import approver_gui.features.evidence.hsm_log
+        import approver_gui.features.evidence.report_html
         import approver_gui.features.setup.planning.store
         import approver_gui.features.setup.running.runner  # noqa: F401
 
