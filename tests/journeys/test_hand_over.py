@@ -99,6 +99,7 @@ class PaymentJourney:
     def confirm(self, name: str) -> None:
         words = words_in(self.user)
         with self.visit(name) as person:
+            person.rescan()  # The row may still be that of a token that was replaced.
             person.click("Confirm")
             person.type("Passphrase", PASSPHRASE)
             assert words_in(person) == words != ()

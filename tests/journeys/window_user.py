@@ -128,6 +128,10 @@ class WindowUser:
     def settle(self) -> None:
         self.wait(lambda: True, "that it is idle")
 
+    def rescan(self) -> None:
+        """Let the window's polling timers fire once, and wait for what they start."""
+        self.wait(iter((False, True)).__next__, "another scan")
+
     def _is_idle(self) -> bool:
         QCoreApplication.sendPostedEvents()
         QCoreApplication.sendPostedEvents(None, QEvent.Type.DeferredDelete)

@@ -274,7 +274,7 @@ class Desk:
     def poll(self) -> None:
         """Let the window's timers fire until it has read the folder."""
         for _scan in range(SCANS + 1):
-            self.user.wait(iter((False, True)).__next__, "another scan")
+            self.user.rescan()
 
     def report(self, *options: object):
         """Run ``report`` for the whole time of the test."""
