@@ -56,7 +56,7 @@ class _User(WindowUser):
     def scan(self) -> None:
         """Let the window's timers fire once."""
         self.exchange.before_each_scan()
-        self.wait(iter((False, True)).__next__, "another scan")
+        self.rescan()
 
     def wait_for_replies(self, add_mail: Callable[[], object]) -> None:
         for _scan in self.exchange.play():

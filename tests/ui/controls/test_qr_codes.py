@@ -15,7 +15,13 @@ from PySide6.QtWidgets import QMessageBox
 from approver_gui.flows.approving.code_exchange import answer_to
 from approver_gui.qr import parcel
 from approver_gui.qr.series import split
-from approver_gui.ui.controls.qr_codes import CodePanel, ReadCodeDialog, WholeScreen, as_png
+from approver_gui.ui.controls.qr_codes import (
+    CameraView,
+    CodePanel,
+    ReadCodeDialog,
+    WholeScreen,
+    as_png,
+)
 from tests.builders import a_service_token, an_approval
 from tests.keys.stand_ins import a_key
 from tests.qr.photographs import read_picture
@@ -164,3 +170,13 @@ def test_qr_image_is_saved_without_overwriting(panel, stage):
     stage.choose(target)
     panel.save.click()
     assert stage.dialog(QMessageBox).text() == "Cannot write the file"
+
+
+def test_camera_preview_is_centred_and_not_mirrored(show):
+    view = show(CameraView())
+    view.resize(600, 200)
+    view.show_seen((2).to_bytes(2) + bytes([255, 255, 128, 128]) * 2)
+    image = view.grab().toImage()
+    middle = image.height() // 2
+    greys = [image.pixelColor(x, middle).red() for x in (10, 250, 350, 590)]
+    assert greys == [0, 255, 128, 0]
