@@ -49,7 +49,9 @@ class Handover(BatchHarness):
     def send(self) -> None:
         while self.batch.next is not None:
             self.coordinator.pass_time(1)
-            self._take(request_next_token(self.flow, self.batch))
+            step = request_next_token(self.flow, self.batch)
+            assert step.halt is None
+            self._take(step)
         journal, drive = self.coordinator.journal, self.approver.drive
         if self.summary.live:
             self.tokens = send_tokens(
@@ -140,3 +142,11 @@ def test_words_differ_if_a_file_is_changed_on_the_drive(tmp_path, change):
         notice = dump_notice("0123abcd", [last.digest.hex()])
         last.path.with_name("0123abcd.withdrawn.txt").write_bytes(notice)
     assert handover.approvers_words() != handover.coordinators_words()
+
+
+def test_withdrawn_request_does_not_stop_the_renewal_of_the_other_files(tmp_path):
+    handover = Handover(tmp_path, is_reviewed=True)
+    handover.end(handover.summary.live[0], "withdrawn")
+    handover.renew(700)
+    assert len(handover.summary.live) == FILES - 1
+    assert str(handover.batch.items[0].error.detail) == "The request was withdrawn."
