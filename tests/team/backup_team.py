@@ -7,6 +7,7 @@ are asked the same questions, and must give the same answers. The exceptions are
 
 - An approver has no stored payloads, so a token without its payload is warned about (S13).
 - A coordinator lists no requests, so it reads their unread rejections only before it signs.
+- A token that was waiting has an unknown outcome, because the lost computer may have used it.
 - An executor answers nobody until ``init`` has locked the users again.
 """
 
@@ -35,6 +36,8 @@ from tests.team.team import Invariant, Team
 
 _REFUSED = 3
 _PAYLOAD_CHECKS = {"S3", "S9", "S13"}
+
+_WAITING = "token issued, not executed yet"
 
 
 class BackupInvariant(Enum):
@@ -215,6 +218,10 @@ class BackupTeam(Team):
             self.counts["lost requests"] += len(expected.pop("open requests"))
             listed = actual.pop("open requests")
             self.require(not listed, BackupInvariant.REQUESTS_ARE_CLOSED, listed)
+            for label in [it for it in expected if _WAITING in str(expected[it])]:
+                del expected[label]
+                is_unknown = "token issued, outcome unknown" in str(actual.pop(label))
+                self.require(is_unknown, BackupInvariant.VERDICT_REMAINS, label)
         for label in self._without_payload() if name in self.approvers else ():
             if (before := expected.pop(label)) != (after := actual.pop(label)):
                 self._check_missed_payload(label, before, after)
