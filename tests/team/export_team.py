@@ -111,7 +111,9 @@ class ExportTeam(Team):
             at = damaged_line % len(lines)
             lines[at] = lines[at].replace(b'"at":"2', b'"at":"1')
             path.write_bytes(b"".join(lines))
-            self._damage.append(Span(self._journal_start, self.clock()))
+            # Without its first line, a journal may have begun at any time.
+            start = self._journal_start if at else self._beginning
+            self._damage.append(Span(start, self.clock()))
             self._damaged_attempts = [*self.attempts]
         computer.archive_journal()
         self._journal_start = self.clock()
